@@ -45,6 +45,14 @@ const sequence = [
   'sequenceDiagram\na->>b;b->>c;b->>d;c-->>a;d--)b;e->>c: take;e->>mailer\0sequenceDiagram\nactor mailers\nmailers->>b;b-)c;c->>a',
 ]
 
+const flowcharts = [
+  'flowchart LR\na[Fails] --> b{Paid?} -->|no| c([Warn]) & d\nb -. "late" .-> e[(Orders)]:::store\nclassDef store fill:#eee',
+  '---\ntitle: Pay\n---\ngraph TD;%%{init: {}}%%\n%% why\nsubgraph g [Bank]\nä@{ label: "x" } e1@==> b["a<br>#59;"]\nend\nb ~~~ g\nstyle b color:red',
+]
+const diagrams = [...flowcharts, ...sequence].map(
+  (source) => `${source}\0${source.replace(/Warn|save|poll|#59;/, 'new').replace(/ & d|;b->>d/, '')}`,
+)
+
 const batch = JSON.stringify({
   resourceSpans: [
     {
@@ -62,4 +70,4 @@ const observed = [
   '1103|any|poll|messaging.system=nats|messaging.operation=receive\n1212|flow|x\n1322|any|x\n2102|any|poll\n2212|a: b|c',
 ]
 
-export const TEXTS = { archive, merge, observed, sequence }
+export const TEXTS = { archive, diagrams, merge, observed, sequence }

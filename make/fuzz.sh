@@ -27,7 +27,7 @@ again() {
 }
 
 passed=0 failed=0
-for target in sockets frames updates presence markdown architecture archive merge sequence observed; do
+for target in sockets frames updates presence markdown architecture archive merge sequence diagrams observed; do
     mkdir -p "fuzz/artifacts/$target"
     if attempt "$target" || again "$target"; then
         passed=$((passed + 1))

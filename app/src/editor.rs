@@ -262,6 +262,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = wipe)]
     fn begin_wipe(account: &str) -> Promise;
 
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isBrokenDiagram)]
+    fn begin_diagram_check(source: &str) -> Promise;
+
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = askForPasskey)]
     fn begin_passkey_request(options: &str, creates: bool) -> Promise;
 
@@ -295,6 +298,11 @@ pub async fn load_field_drafts(prefix: &str, path: Option<String>) -> Vec<String
 /// Returns the names of the fields that may have a stored draft.
 pub async fn list_field_drafts(path: Option<String>) -> Vec<String> {
     await_texts(find_kept_field_names(path)).await
+}
+
+/// Returns whether Mermaid refuses a source. Returns false if Mermaid cannot be asked.
+pub async fn is_broken_diagram(source: &str) -> bool {
+    JsFuture::from(begin_diagram_check(source)).await.is_ok_and(|answer| answer.is_truthy())
 }
 
 async fn await_texts(promise: Promise) -> Vec<String> {

@@ -71,6 +71,11 @@ export class DriverUser implements User {
     await this.#click(cardWith(words), { x: 60, y: 4 })
   }
 
+  async point(target: Target, x: number, y: number): Promise<void> {
+    const { width, height } = await (await this.#find(target)).getRect()
+    await this.#click(target, { x: x * width, y: y * height })
+  }
+
   async compose(paragraph: string, action: PassageAction): Promise<void> {
     await this.#drag(showLine, await this.#find({ css: '.desk-text p', words: paragraph }))
     await this.activate({ css: '.selection-bar button', words: action })

@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { mergeDialog } from '../fixtures/merge.ts'
-import { button } from '../fixtures/points.ts'
+import { button, openCard } from '../fixtures/points.ts'
 import { act, bar, editor, hydrated, saved, writable } from '../fixtures/proposal.ts'
 import { expect } from '../fixtures/quorum.ts'
 import { test } from '../fixtures/sample.ts'
@@ -24,9 +24,17 @@ test.beforeAll(({ sample: { page } }) => button(page, 'Close the guide').click()
 test('the second round, still and moving', async ({ sample: { page } }) => {
   await open(page, '/', 560)
   await takeStill(page, 'home')
+  await open(page, `${DESIGNS}/2`, 640)
+  await expect(page.locator('.diagram-changes')).toBeVisible()
+  await openCard(page, 'Is 60 too early?')
+  await page.locator('.diagram-change').evaluate((change) => change.scrollIntoView({ block: 'center' }))
+  await takeStill(page, 'diagram')
+  await page.evaluate(() => scrollTo(0, 0))
+  await open(page, '/')
   await open(page, `${DESIGNS}/2`)
   const satisfied = page.locator('.thread[data-active=true]').getByRole('button', { name: 'Satisfied' })
   await expect(page.locator('.point-diff')).toHaveCount(3)
+  await expect(page.locator('.diagram-changes')).toBeVisible()
   await takeStill(page, 'second-round')
 
   const [film, review] = [new Film(page, 'review'), page.getByRole('region', { name: 'Your verdict' })]

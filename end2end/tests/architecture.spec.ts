@@ -13,7 +13,7 @@ test('an architecture block has a live diagram, completion, findings and renamin
   const picture = editor(page).getByRole('group', { name: 'Architecture of Shop' })
   await expect(picture.locator('a[href="#web"]')).toBeVisible()
 
-  await typeForMenu(page, 'database ledger postgres\nweb -> led')
+  await typeForMenu(page, 'external ledger\nweb -> led')
   await expect(page.getByRole('option', { name: 'ledger' })).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(picture.locator('a[href="#ledger"]')).toBeVisible()
@@ -37,7 +37,7 @@ test('an architecture block has a live diagram, completion, findings and renamin
   await page.keyboard.press('Enter')
   await expect(picture.locator('a[href="#books"]')).toBeVisible()
   await saved(page)
-  expect(await exportedText(page)).toBe('```architecture\nsystem Shop\nservice web "Web shop"\ndatabase books postgres\nweb -> books\n```')
+  expect(await exportedText(page)).toBe('```architecture\nsystem Shop\nservice web "Web shop"\nexternal books\nweb -> books\n```')
 
   const books = picture.locator('a[href="#books"]')
   await books.click()

@@ -14,16 +14,15 @@ test('a diagram and a formula preview during typing and keep their last valid re
   await expect(drawing.locator('img')).toBeVisible()
   const below = await top(line(page, 'Below.'))
   await page.keyboard.press('ArrowDown')
-  await page.keyboard.press('ArrowDown')
   await page.keyboard.press('End')
   await page.keyboard.type(' -->')
-  await expect(drawing).toContainText('Parse error on line 3')
+  await expect(drawing).toContainText('Line 2 cannot be drawn')
   // It shows its own diagram, not the nearly identical one above.
   expect(await diagramSource(drawing)).toContain('third')
   expect([await top(line(page, 'Above.')), await top(line(page, 'Below.'))]).toEqual([above, below])
   await page.keyboard.type(' fourth')
   await expect.poll(() => diagramSource(drawing)).toContain('fourth')
-  await expect(drawing).not.toContainText('Parse error')
+  await expect(drawing).not.toContainText('cannot be drawn')
 
   const formula = editor(page).locator('.cm-maths-block')
   await formula.click()

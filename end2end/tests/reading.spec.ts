@@ -192,8 +192,8 @@ test('a diagram is enlarged by keyboard, mouse and touch', { tag: '@prove' }, as
     await expect(enlarge).toBeFocused()
   })
 
-  await test.step('a click enlarges a diagram, a double click zooms at the pointer, and a pinch zooms in proportion', async () => {
-    await page.locator('.prose .diagram img').click()
+  await test.step('a click beside its parts enlarges a diagram, a double click zooms at the pointer, and a pinch zooms in proportion', async () => {
+    await page.locator('.prose .diagram').click({ position: { x: 4, y: 4 } })
     const picture = page.getByRole('dialog').getByRole('img')
     const { width } = (await picture.boundingBox())!
     await picture.dblclick({ position: { x: 300, y: 300 } })

@@ -2,6 +2,7 @@
 
 pub mod architecture;
 pub mod archive;
+pub mod diagrams;
 pub mod frames;
 pub mod markdown;
 pub mod merge;

@@ -12,7 +12,7 @@ const LAYERS = {
   'the shared document': 'document offline presence',
   'the editor and the reader': 'preview markers paragraphs lists table threads suggestions find comments plugins reader',
   'features and entry points':
-    'architecture archive authorship guide margin meeting palette template page bridge editor.ts frame.ts mermaid-frame.ts',
+    'architecture archive authorship guide margin meeting palette template page bridge editor.ts frame.ts mermaid-frame.ts mermaid-frame',
 }
 
 const names = fs.readdirSync(SOURCE, { recursive: true }).filter((name) => name.endsWith('.ts'))

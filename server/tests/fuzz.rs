@@ -4,7 +4,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use fuzz_checks::{architecture, archive, frames, markdown, merge, observed, presence, sequence, sockets, updates};
+use fuzz_checks::{architecture, archive, diagrams, frames, markdown, merge, observed, presence, sequence, sockets, updates};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
@@ -103,4 +103,9 @@ fn any_sequence_diagram_gives_a_block_that_fits_its_text() {
 #[test]
 fn any_observed_calls_give_a_block_that_has_them_all() {
     run("observed", 300, observed::check);
+}
+
+#[test]
+fn every_part_of_any_diagram_leads_to_its_source() {
+    run("diagrams", 300, diagrams::check);
 }

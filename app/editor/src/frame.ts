@@ -43,7 +43,7 @@ import { holdBackRouter } from "./page/early-links.ts";
 import { takeSetUpCode } from "./page/set-up-code.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "./page/template-fields.ts";
-import { isTyping, trackTyping } from "./page/typing.ts";
+import { isTyping, trackTyping } from "./ui/typing.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
 import { keepFormsInView, trackListScrolling } from "./viewport/cards.ts";
 import { openDialog } from "./viewport/dialogs.ts";
@@ -121,6 +121,7 @@ const quorum = {
   reveal,
   holdThroughRedraw,
   announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
+  isBrokenDiagram: async (source: string): Promise<boolean> => (await import("./render/mermaid.ts")).isBroken(source),
   readOn: (change: number): void => void loadNow(() => import("./reader/unseen-changes.ts")).then((code) => code?.readOn(change)),
   remember,
   recall,

@@ -1,7 +1,11 @@
 /** The entry point of the sandboxed frame, bundled with Mermaid. It renders diagrams on request and replies with the SVG. */
 import mermaid, { type MermaidConfig } from "mermaid";
 
+import { errorLine } from "./mermaid-frame/error-line.ts";
+import { findParts } from "./mermaid-frame/parts.ts";
+import { outlineChange } from "./mermaid-frame/signs.ts";
 import type { DrawRequest } from "./render/mermaid.ts";
+import { keysOf, measure, type Shape, type Sign } from "./render/shapes.ts";
 
 const FONT = "system-ui, sans-serif";
 
@@ -51,23 +55,36 @@ function configuration(dark: boolean): MermaidConfig {
   };
 }
 
-async function draw({ id, source, dark }: DrawRequest): Promise<object> {
+async function draw({ id, source, dark, signs, isCheck }: DrawRequest): Promise<object> {
   try {
     const isOnPaper = dark && BARE_FILL.test(source);
     mermaid.initialize(configuration(dark && !isOnPaper));
+    if (isCheck) return await mermaid.parse(source).then(() => ({ id, svg: "", width: 1, height: 1 }));
     const { svg } = await mermaid.render(`diagram-${id}`, source);
-    return { id, ...withSize(svg, isOnPaper) };
+    const root = new DOMParser().parseFromString(svg, "text/html").querySelector("svg");
+    if (!root) return { id, error: "This diagram could not be drawn." };
+    const facts = withSize(root, isOnPaper);
+    // A drawing without parts is still a drawing.
+    const shapes = signs ? await markParts(root, source, signs, dark && !isOnPaper).catch(() => []) : [];
+    root.remove();
+    return { id, ...facts, shapes, svg: new XMLSerializer().serializeToString(root) };
   } catch (error) {
-    return { id, error: firstLine(error) };
+    return { id, error: firstLine(error), line: errorLine(source, error) };
   }
 }
 
+/** Measures the parts, and outlines those that have a sign. */
+async function markParts(root: SVGSVGElement, source: string, signs: Record<string, Sign>, isDark: boolean): Promise<Shape[]> {
+  const parts = await findParts(root, source);
+  document.body.append(root);
+  const shapes = parts.map(({ areas, paths, ...ids }) => ({ ...ids, label: areas.map((area) => area.textContent).join(" "), ...measure(root, areas, paths) }));
+  for (const [index, key] of keysOf(parts).entries()) if (signs[key]) outlineChange(root, parts[index]!, signs[key], isDark);
+  return shapes;
+}
+
 /** An SVG in <img> needs an explicit size, and Mermaid only sets 100%. */
-function withSize(svg: string, isOnPaper: boolean): object {
-  const root = new DOMParser().parseFromString(svg, "text/html").querySelector("svg");
-  const box = root?.getAttribute("viewBox")?.split(/[\s,]+/).map(Number) ?? [];
-  const [, , width = 600, height = 400] = box;
-  if (!root) return { error: "This diagram could not be drawn." };
+function withSize(root: SVGSVGElement, isOnPaper: boolean): object {
+  const [, , width = 600, height = 400] = root.getAttribute("viewBox")?.split(/[\s,]+/).map(Number) ?? [];
   root.setAttribute("width", String(Math.ceil(width)));
   root.setAttribute("height", String(Math.ceil(height)));
   if (isOnPaper) root.setAttribute("style", `background: ${LIGHT.background}`);
@@ -75,7 +92,6 @@ function withSize(svg: string, isOnPaper: boolean): object {
   const title = root.querySelector("title")?.textContent ?? "";
   const description = root.querySelector("desc")?.textContent ?? "";
   return {
-    svg: new XMLSerializer().serializeToString(root),
     width: Math.ceil(width),
     height: Math.ceil(height),
     title: [title, description].filter((text) => text !== "").join(". "),

@@ -17,9 +17,6 @@ mod syntax;
 
 pub use choice::{Candidate, Choice};
 
-/// Mermaid's own default limit (`maxTextSize`), in characters.
-const MAX_DIAGRAM: usize = 50_000;
-
 /// What a sequence diagram says about an architecture.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Conversion {
@@ -71,7 +68,7 @@ impl DiagramPlace<'_> {
 
 /// Converts a diagram for the text `markdown`. No name and no word on an arrow decides what a participant is.
 pub fn convert(diagram: &str, choice: Choice, markdown: &str) -> Result<Conversion, Refusal> {
-    if diagram.chars().count() > MAX_DIAGRAM {
+    if diagram.chars().count() > mermaid::MAX_CHARS {
         return Err(Refusal::TooLong);
     }
     let mut diagram = syntax::read(diagram).ok_or(Refusal::NotASequence)?;

@@ -19,6 +19,7 @@ mod addresses;
 mod align;
 mod blocks;
 mod columns;
+mod diagram;
 pub mod excerpt;
 mod fingerprint;
 mod fold;
@@ -96,7 +97,7 @@ fn write_diff<'o, 'a>(
     (old, new): &(Vec<Block<'_>>, Vec<Block<'_>>),
     mark: impl FnOnce(&mut DiffWriter<'o, 'a>, &[Change<'_>]),
 ) -> (String, u32) {
-    let mut marker = DiffWriter { writer, old_units, changes: 0, numbered: false, labels: Vec::new() };
+    let mut marker = DiffWriter { writer, old_units, changes: 0, numbered: false, is_one_change: false, labels: Vec::new() };
     mark(&mut marker, &plan::changes(old, new));
     (marker.writer.out, marker.changes)
 }
@@ -116,6 +117,8 @@ struct DiffWriter<'o, 'a> {
     changes: u32,
     /// Whether the current change already has its number.
     numbered: bool,
+    /// Whether all marks belong to the current change, as in a diagram that a page shows as one drawing.
+    is_one_change: bool,
     /// Labels that wait for a place where HTML allows them.
     labels: Vec<String>,
 }
@@ -123,7 +126,7 @@ struct DiffWriter<'o, 'a> {
 impl DiffWriter<'_, '_> {
     /// Makes the next mark start a new change.
     fn start_change(&mut self) {
-        self.numbered = false;
+        self.numbered = self.is_one_change;
     }
 
     /// Writes content inside `<del>` or `<ins>`. Deleted content gets no ids because it is no longer in the text.

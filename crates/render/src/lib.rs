@@ -21,7 +21,7 @@ mod compare;
 mod content_hash;
 pub mod csv;
 pub mod decision_chart;
-mod diagram;
+mod diagrams;
 mod diff;
 mod edit_words;
 mod edits;
@@ -66,6 +66,8 @@ mod write;
 
 pub use compare::excerpt::Excerpt;
 pub use content_hash::content_hash;
+pub use diagrams::model_picture::draw_unchanged_model;
+pub use diagrams::{Diagrams, mermaid_parts, mermaid_sources};
 pub use diff::{Hunk, likeness, unified_diff};
 pub use edit_words::EditWords;
 pub use first_sentence::first_sentence;
@@ -143,7 +145,7 @@ fn write_document<'a>(markdown: &'a str, mut tree: tree::Tree<'a>, purpose: Purp
 }
 
 fn with_diagram(plain: Html, markdown: &str) -> Html {
-    Html { html: diagram::insert_diagram(plain.html, markdown), ..plain }
+    Html { html: diagrams::model_picture::insert_diagram(plain.html, markdown), ..plain }
 }
 
 /// Renders a comment or summary as HTML, without heading ids or offsets.

@@ -7,7 +7,10 @@ use architecture::diagram::difference::svg;
 use architecture::parse::parse_model;
 use model::invisible::spell_out;
 
+use super::diagrams::model_parts;
+use super::diagrams::part::parts_attribute;
 use super::escape;
+use super::utf16::Utf16Offsets;
 
 /// More lines than this start collapsed, because they would push the content after them off the screen.
 const MAX_OPEN_LINES: usize = 12;
@@ -39,7 +42,8 @@ impl ModelDifference {
         let (failures, mut lines) = (describe_failure_changes(&comparison.failures), comparison.lines());
         lines.extend(failures.iter().skip(MAX_FAILURES).map(|(_, sentence)| sentence.clone()));
         let picture = format!(
-            "<div class=\"model-picture\" role=\"group\" aria-label=\"Picture\" tabindex=\"0\">{}</div>",
+            "<div class=\"model-picture\" role=\"group\" aria-label=\"Picture\" tabindex=\"0\"{}>{}</div>",
+            parts_attribute(&model_parts(to, &after), &Utf16Offsets::new(to)),
             svg(&before, &after, &comparison.changes, &caused.iter().collect::<Vec<_>>())
         );
         let mut html = String::from("<ul>");

@@ -65,12 +65,14 @@ const ATTRIBUTES: [&str; 13] =
     ["aria-label", "class", "data-b", "data-e", "data-label", "data-picture", "data-s", "dir", "id", "role", "scope", "tabindex", "title"];
 
 /// Attributes allowed on one element only.
-const TAG_ATTRIBUTES: [(&str, &[&str]); 7] = [
+const TAG_ATTRIBUTES: [(&str, &[&str]); 9] = [
     ("a", &["href", "rel"]),
     ("details", &["open"]),
+    ("div", &["data-change"]),
     ("img", &["src", "width", "height", "alt", "loading", "decoding"]),
     ("input", &["type", "checked", "disabled"]),
     ("ol", &["start"]),
+    ("pre", &["data-parts"]),
     ("td", &["colspan", "rowspan"]),
     ("th", &["colspan", "rowspan"]),
 ];

@@ -239,6 +239,14 @@ pub fn build_observed<'a>(text: &'a str, targets: &'a Targets, observe: impl FnM
     builder::Builder::new(text, targets).build(observe)
 }
 
+/// Calls `each` with every block, and a block before those inside it.
+pub fn visit<'a>(blocks: &[Block<'a>], each: &mut impl FnMut(&Block<'a>)) {
+    for block in blocks {
+        each(block);
+        visit(&block.blocks, each);
+    }
+}
+
 impl BlockKind {
     /// Returns whether the block holds runs rather than blocks.
     pub fn is_leaf(&self) -> bool {

@@ -21,6 +21,8 @@ mod mermaid;
 mod obscured;
 mod toml;
 
+pub use self::mermaid::may_hide_label;
+
 pub const ONLY_IN_SOURCE: &str = "Only in the source";
 
 /// Of a longer piece only this much is shown. It is data, such as an embedded picture that nothing uses.

@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 
+use super::diagrams::drawing::{Drawing, MAX_SCANNED_BYTES};
+use super::diagrams::part::parts_attribute;
 use super::escape;
 use super::tree::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, TextSpan};
 use super::utf16::Utf16Offsets;
@@ -60,6 +62,8 @@ pub struct Writer<'o, 'a> {
     pub expanded: bool,
     /// The columns and rows that the next HTML cell covers in a comparison, which has those of both tables.
     pub cell_span: Option<(usize, usize)>,
+    /// How many more bytes of diagrams are scanned for their parts.
+    pub scan_budget: usize,
     /// Whether the next tag also carries the offsets of its only run.
     is_run: bool,
     /// For each open block, whether it runs from right to left.
@@ -75,6 +79,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             purpose: Purpose::Reading,
             expanded: false,
             cell_span: None,
+            scan_budget: MAX_SCANNED_BYTES,
             is_run: false,
             rtl: Vec::new(),
         }
@@ -264,7 +269,8 @@ impl<'o, 'a> Writer<'o, 'a> {
     /// diagram.
     fn open_code(&mut self, language: &str, block: &Block<'_>) {
         let mermaid = if block.kind.is_diagram() { " class=\"mermaid-source\"" } else { "" };
-        self.tag("pre", &format!("{mermaid} tabindex=\"0\""), block);
+        let parts = self.units.and_then(|units| Some(parts_attribute(&Drawing::of(block, &mut self.scan_budget)?.parts, units)));
+        self.tag("pre", &format!("{mermaid} tabindex=\"0\"{}", parts.unwrap_or_default()), block);
         self.out.push_str("<code");
         if !language.is_empty() {
             self.out.push_str(" class=\"language-");

@@ -7,7 +7,7 @@ import { showForm } from "../plugins/form/form.ts";
 import { formBox } from "./form-box.ts";
 import { blockAt, analysisField } from "./state.ts";
 import { KINDS } from "./language.ts";
-import { componentLine, appendToBlock, renameEdits, formatEdits, toIdentifier } from "./edits.ts";
+import { componentLine, appendToBlock, relabelEdits, renameEdits, formatEdits, toIdentifier } from "./edits.ts";
 
 export async function addComponent(view: EditorView, button: HTMLElement): Promise<void> {
   const fields = [selectField("kind", "Type", KINDS.map((kind) => [kind, kind]), "service"), textField("name", "Name")];
@@ -53,8 +53,9 @@ export async function renameComponent(view: EditorView, button?: HTMLElement): P
   const answer = await showForm(view, { title: "Rename a component", fields, at: formBox(view, button, here) });
   const word = toIdentifier(String(answer?.get("name") ?? ""));
   if (word === "") return;
-  const changes = renameEdits(await callWorkerOnCurrentText(view, "names"), String(answer!.get("old")), word);
-  if (!view.state.readOnly) view.dispatch({ changes, effects: EditorView.announce.of(`Renamed in ${changes.length} places`) });
+  const [names, old] = [await callWorkerOnCurrentText(view, "names"), String(answer!.get("old"))];
+  const [changes, labels] = [renameEdits(names, old, word), relabelEdits(view.state, names, old, String(answer!.get("name")))];
+  if (!view.state.readOnly) view.dispatch({ changes: [changes, labels], effects: EditorView.announce.of(`Renamed in ${changes.length} places`) });
 }
 
 /** Normalises the whitespace of all blocks. */

@@ -28,6 +28,15 @@ export function renameEdits(names: readonly NameOccurrence[], old: string, word:
   return names.filter(({ name }) => name === old).map(({ from }) => ({ from, to: from + old.length, insert: word }));
 }
 
+/** Returns the edit of a label that only spells out the old name, as `componentLine` writes it. The picture shows that label. */
+export function relabelEdits({ doc }: EditorState, names: readonly NameOccurrence[], old: string, typed: string): ChangeSpec[] {
+  return names.filter(({ name }) => name === old).flatMap(({ from }) => {
+    const [all, label] = /^ +"([^"]+)"/.exec(doc.sliceString(from + old.length, doc.lineAt(from).to)) ?? [];
+    if (!all || toIdentifier(label!).toLowerCase() !== old.toLowerCase() || typed === old) return [];
+    return { from: from + old.length, to: from + old.length + all.length, insert: ` "${typed.replace(/"/g, "").trim()}"` };
+  });
+}
+
 /** Returns per-line edits from a text to its formatted version, which may drop only blank lines. */
 export function formatEdits(before: string, after: string): ChangeSpec[] {
   const changes: ChangeSpec[] = [];

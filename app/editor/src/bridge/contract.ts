@@ -161,8 +161,6 @@ export type PageEvent =
   | { type: "changes"; changes: { number: number; heading: string; key: string; blocks: Record<"old" | "new", [number, number][]> }[] }
   /** Comparison only: the keys of all changes that have been on the screen whole. */
   | { type: "seen"; keys: string[] }
-  /** Reader only: the server has edited the live text for the user. */
-  | { type: "edited" }
   /** Editor only: the offset in the shared text that is being read. */
   | { type: "scrolled"; offset: number }
   /** Editor only: the text has arrived, or has stopped changing and is saved. */

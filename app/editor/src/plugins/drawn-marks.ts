@@ -1,10 +1,11 @@
 /** Marks threads and search matches in drawn HTML tables, and frames the drawn blocks that have no words to mark. */
 import { getSearchQuery, searchPanelOpen } from "@codemirror/search";
-import type { EditorState } from "@codemirror/state";
+import type { EditorState, Extension } from "@codemirror/state";
 import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import { matchesIn } from "../find/matches.ts";
 import { type DrawnBlock, drawnBlocks, isTable, rangeInTable } from "../preview/drawn-ranges.ts";
+import { DRAWN } from "../preview/live.ts";
 import { activeThread, threadAnchors } from "../threads/anchors.ts";
 import { frameDrawing, type Look, paint } from "../threads/highlights.ts";
 
@@ -21,7 +22,13 @@ interface Mark {
 class DrawnMarks {
   #isPainted = false;
 
-  constructor(view: EditorView) {
+  readonly #abort = new AbortController();
+
+  constructor(
+    view: EditorView,
+    private readonly proposal: string | null,
+  ) {
+    view.dom.addEventListener(DRAWN, () => this.#schedule(view), { signal: this.#abort.signal });
     this.#schedule(view);
   }
 
@@ -30,12 +37,25 @@ class DrawnMarks {
   }
 
   destroy(): void {
+    this.#abort.abort();
     if (this.#isPainted) for (const look of LOOKS) paint(look, []);
   }
 
   /** The widgets are in the DOM only after the update. */
   #schedule(view: EditorView): void {
     view.requestMeasure({ key: this, read: () => null, write: () => this.#paint(view) });
+  }
+
+  #markParts(state: EditorState, block: DrawnBlock): void {
+    const [proposal, image] = [this.proposal, block.box.querySelector(".diagram > img:first-child")];
+    if (!proposal || !image) return;
+    const open = [...threadsIn(state, block)].filter(({ look }) => look !== "resolved");
+    if (open.length === 0 && !image.nextElementSibling) return;
+    const marks = open.map(({ look, from, to }) => ({ look, from: from - block.from, to: to - block.from }));
+    // Without this code, the frame around the whole diagram has to do.
+    import("./marked-parts.ts")
+      .then((code) => code.markParts(proposal, image, state.sliceDoc(block.from, block.to), marks))
+      .catch(() => undefined);
   }
 
   #paint(view: EditorView): void {
@@ -49,6 +69,7 @@ class DrawnMarks {
         if (!range?.toString().trim()) wordless.add(look);
       }
       frameDrawing(block.box, LOOKS.findLast((look) => wordless.has(look)) ?? null);
+      this.#markParts(view.state, block);
     }
     for (const look of this.#isPainted || painted.length > 0 ? LOOKS : []) {
       paint(
@@ -81,4 +102,5 @@ function* foundIn(state: EditorState, block: DrawnBlock): Generator<Mark> {
   }
 }
 
-export const drawnMarks = ViewPlugin.fromClass(DrawnMarks);
+/** A template has no `proposal`. */
+export const drawnMarks = (proposal: string | null): Extension => ViewPlugin.define((view) => new DrawnMarks(view, proposal));

@@ -55,7 +55,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText }) | nu
     smartPaste,
     selectionBar(whoWrote),
     visibleSearch,
-    drawnMarks,
+    drawnMarks(source?.proposal ?? null),
     formattedSuggestions,
     printWhole,
     designLinks,

@@ -72,7 +72,8 @@ function renderToolbar(view: EditorView, name: string, groups: readonly HTMLElem
   // Pressing a button must not clear the text selection.
   element.addEventListener("mousedown", (event) => event.preventDefault());
   element.addEventListener("keydown", (event) => handleArrowKeys(() => view.focus(), element, event));
-  element.addEventListener("focusout", () => syncFocus(view));
+  // While Tab moves between two controls, neither has the focus.
+  element.addEventListener("focusout", ({ relatedTarget }) => element.contains(relatedTarget as Node | null) || syncFocus(view));
   return element;
 }
 

@@ -2,6 +2,8 @@
 import type { EditorView } from "@codemirror/view";
 
 import type { CreateDrawing, LastValid, LiveDrawing } from "../render/live-element.ts";
+import type { Drawing } from "../render/mermaid.ts";
+import { markBrokenLine } from "./broken-lines.ts";
 import { RenderedBlock } from "./mouse-selection.ts";
 import { HeightCache } from "./heights.ts";
 import { whenLoaded } from "../net/chunks.ts";
@@ -18,6 +20,9 @@ const KINDS = {
   "cm-diagram": { height: 260, load: async () => (await whenLoaded(() => import("../render/diagram-element.ts"))).diagramElement },
   "cm-maths-block": { height: 64, load: async () => (await whenLoaded(() => import("../render/formula-element.ts"))).formulaElement },
 } satisfies Record<string, Kind>;
+
+/** The event that a block fires when it has a new drawing. */
+export const DRAWN = "drawn";
 
 const heights = new HeightCache();
 const drawings = new WeakMap<HTMLElement, Promise<LiveDrawing | null>>();
@@ -52,10 +57,12 @@ export class LiveBlock extends RenderedBlock {
     // Reserves space to avoid layout shift.
     box.style.minBlockSize = `${this.estimatedHeight}px`;
     box.dataset["source"] = this.source;
-    const drawn = (source: string) => {
+    const drawn = (source: string, drawing?: Drawing) => {
+      if (drawing) markBrokenLine(view, box, source, "error" in drawing ? (drawing.line ?? null) : null);
       delete box.dataset["source"];
       box.style.minBlockSize = "";
       heights.measure(view, box, source);
+      box.dispatchEvent(new Event(DRAWN, { bubbles: true }));
       // A microtask, because a formula is first drawn outside its box.
       queueMicrotask(() => box.getBoundingClientRect().top < 0 && keepFirstLine(view));
     };

@@ -49,7 +49,10 @@ export function sourcePositionAt(view: EditorView, { target, clientX, clientY }:
   if (!box || !view.contentDOM.contains(box)) return null;
   const start = view.posAtDOM(box);
   const cell = (target as Element).closest<HTMLElement>("[data-at]");
-  if (!cell) return { at: view.state.doc.lineAt(start).to, isLetter: false };
+  // A diagram names the line to open at, because a key on its fence would turn the diagram into code.
+  const { doc } = view.state;
+  const below = box.matches(".cm-code-last + *") ? 0 : Math.max(0, Number(box.getAttribute("data-line")));
+  if (!cell) return { at: doc.line(Math.min(doc.lines, doc.lineAt(start).number + below)).to, isLetter: false };
   const caret = document.caretPositionFromPoint?.(clientX, clientY);
   const text = caret && cell.contains(caret.offsetNode) ? sourceRanges.get(caret.offsetNode) : undefined;
   if (!caret || !text) return { at: start + Number(cell.dataset["at"]), isLetter: true };

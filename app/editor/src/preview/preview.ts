@@ -4,6 +4,7 @@ import { EditorView } from "@codemirror/view";
 
 import { gridPreview } from "../table/preview.ts";
 import { blockPreview } from "./blocks.ts";
+import { brokenLines } from "./broken-lines.ts";
 import { commentFolds } from "./comment-folds.ts";
 import { htmlComments } from "./comments.ts";
 import { blockMouseSelection } from "./mouse-selection.ts";
@@ -25,6 +26,7 @@ const live: Extension = [
   flowingParagraphs,
   htmlComments,
   commentFolds,
+  brokenLines,
   prompts,
   blockMouseSelection,
   openLinks,

@@ -99,8 +99,11 @@ const widgets = EditorView.theme({
   ".cm-maths-block": { paddingBlock: "0.25em", cursor: "text", overflowX: "auto", overflowY: "hidden", textAlign: "center" },
   ".cm-diagram": { paddingBlock: "0.5em", cursor: "text" },
   // Reserves space for errors below a source that is being edited, since they come and go during typing.
-  ".cm-code-last + :is(.cm-diagram, .cm-maths-block), .cm-maths-source + .cm-maths-block": { position: "relative", paddingBlockEnd: "2em" },
-  ":is(.cm-code-last + .cm-drawn, .cm-maths-source + .cm-maths-block) :is(.diagram-error, .maths-reason)": {
+  ".cm-code-last + .cm-diagram": { position: "relative", paddingBlockStart: "2.25rem" },
+  ".cm-code-last + .cm-diagram .diagram-error": { position: "absolute", insetInline: "0", insetBlockStart: "0.25rem", whiteSpace: "nowrap" },
+  ".cm-code.cm-broken-line": { textDecoration: "underline wavy 1px var(--danger)", textUnderlineOffset: "4px", textDecorationSkipInk: "none" },
+  ":is(.cm-code-last, .cm-maths-source) + .cm-maths-block": { position: "relative", paddingBlockEnd: "2em" },
+  ":is(.cm-code-last + .cm-drawn, .cm-maths-source + .cm-maths-block) .maths-reason": {
     position: "absolute",
     insetInline: "0",
     insetBlockEnd: "0.25em",

@@ -63,7 +63,7 @@ function blockOf(mark: HTMLElement): HTMLElement | null {
 
 /** Returns a block's markup without what an edit elsewhere would change. */
 function describe(block: HTMLElement): string {
-  return block.outerHTML.replace(/ (?:data-[bse]|id)="[^"]*"/g, "");
+  return block.outerHTML.replace(/ (?:data-(?:[bse]|parts|change)|id)="[^"]*"/g, "");
 }
 
 /** FNV-1a, with the length. */

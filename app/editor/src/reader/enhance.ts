@@ -1,23 +1,23 @@
 /** Renders code, diagrams and maths when they near the viewport, and during idle time for printing. */
-import { isDark } from "../ui/color-scheme.ts";
-import { diagramElement } from "../render/diagram-element.ts";
-import { withEnlargeButton } from "./enlarge.ts";
+import type { DiagramActions } from "./diagrams/pointing.ts";
 import { drawFormula } from "./formula.ts";
 import { fitToPaper } from "./print.ts";
 import { runWhenIdle } from "./idle.ts";
 import { whenLoaded } from "../net/chunks.ts";
-import { holdBelow } from "../viewport/place-keeper.ts";
 
 const PRELOAD_MARGIN = "600px";
 /** The limit for diagrams, and separately for other elements, rendered off screen. More would cost more than the few who print would gain. */
-const MAX_IDLE_RENDERS = 50;
+export const MAX_IDLE_RENDERS = 50;
 
 /** Highlights code and renders diagrams and maths under `root`. Calls `changed` when that shifts the layout or replaces nodes. Returns a cleanup function. */
-export function enhance(root: HTMLElement, changed: () => void): () => void {
-  const sources = [...root.querySelectorAll<HTMLElement>("pre:is(.mermaid-source, :has(> code.language-mermaid))")];
-  // The empty frames already take room, and the user may have selected words before this loaded.
-  sources.forEach(holdBelow);
-  const diagrams = sources.map((pre) => drawInPlace(pre, changed));
+export function enhance(root: HTMLElement, actions: DiagramActions): () => void {
+  const { changed } = actions;
+  let [isStopped, stopDiagrams] = [false, (): void => undefined];
+  if (root.querySelector(".mermaid-source, [data-parts]")) {
+    void whenLoaded(() => import("./diagrams/diagrams.ts")).then(({ drawDiagrams }) => {
+      if (!isStopped) stopDiagrams = drawDiagrams(root, actions);
+    });
+  }
   const waiting = new Set(root.querySelectorAll<HTMLElement>('pre > code[class*="language-"]:not(.language-mermaid), .maths'));
   const enhanceOnce = (plain: HTMLElement) => {
     observer.unobserve(plain);
@@ -31,7 +31,7 @@ export function enhance(root: HTMLElement, changed: () => void): () => void {
   );
   for (const plain of waiting) observer.observe(plain);
   const plain = [...waiting].slice(0, MAX_IDLE_RENDERS).map((element) => () => canGrowSafely(element) && enhanceOnce(element));
-  const cancelIdle = runWhenIdle([...diagrams.slice(0, MAX_IDLE_RENDERS).map(({ show }) => show), ...plain]);
+  const cancelIdle = runWhenIdle(plain);
   // Printing does not scroll. Code that is not loaded yet comes too late, but KaTeX is there after the first formula.
   const onBeforePrint = () => {
     waiting.forEach(enhanceOnce);
@@ -44,12 +44,13 @@ export function enhance(root: HTMLElement, changed: () => void): () => void {
     observer.disconnect();
     cancelIdle();
     removeEventListener("beforeprint", onBeforePrint);
-    for (const { stop } of diagrams) stop();
+    isStopped = true;
+    stopDiagrams();
   };
 }
 
 /** Whether the element can grow without shifting what is being read: it is further down, or the browser anchors scrolling. */
-function canGrowSafely(element: HTMLElement): boolean {
+export function canGrowSafely(element: HTMLElement): boolean {
   return CSS.supports("overflow-anchor", "auto") || element.getBoundingClientRect().top > 0;
 }
 
@@ -58,21 +59,4 @@ async function enhanceElement(plain: HTMLElement, changed: () => void): Promise<
   const { highlightCode } = await whenLoaded(() => import("./code.ts"));
   await highlightCode(plain);
   changed();
-}
-
-/** Inserts the diagram before its source, which stays visible only on error. */
-function drawInPlace(pre: HTMLElement, changed: () => void): { show: () => unknown; stop: () => void } {
-  const diagram = diagramElement(pre.textContent ?? "", () => {
-    pre.hidden = diagram.element.querySelector(".diagram-error") === null;
-    frame.toggleAttribute("data-dark", isDark());
-    changed();
-  });
-  const frame = withEnlargeButton(diagram.element);
-  pre.before(frame);
-  const stop = () => {
-    diagram.stop();
-    frame.remove();
-    pre.hidden = false;
-  };
-  return { show: () => diagram.element.ariaBusy !== null && canGrowSafely(pre) && diagram.show(), stop };
 }

@@ -1,6 +1,7 @@
 /** A full-window picture viewer with pan and zoom by mouse, wheel, touch and keyboard. */
+import { mayCompose } from "../passage/actions.ts";
 import { downloadPicture } from "../plugins/picture-files.ts";
-import { createEl } from "../ui/dom.ts";
+import { createButton, createEl } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { closeOnBack } from "../viewport/back-closes.ts";
 import { openDialog } from "../viewport/dialogs.ts";
@@ -23,20 +24,22 @@ interface Point {
 export type Picture = HTMLImageElement | SVGSVGElement;
 
 /** Opens the viewer. Closing it restores focus. */
-export function openLightbox(picture: Picture): void {
+export function openLightbox(picture: Picture): Lightbox | null {
   // A double click asks twice while this code loads.
-  if (document.querySelector(".large-picture[open]")) return;
+  if (document.querySelector(".large-picture[open]")) return null;
   adoptStyles("large-picture", STYLE);
-  new Lightbox(picture);
+  return new Lightbox(picture);
 }
 
 class Lightbox {
   readonly #dialog = createEl("dialog", "large-picture");
-  readonly #close = closeOnBack(this.#dialog);
+  readonly close = closeOnBack(this.#dialog);
   readonly #original: Picture;
   readonly #image: Picture;
   /** Positions of the active pointers. */
   readonly #pointers = new Map<number, Point>();
+  readonly #cover = createEl("div", "large-picture-cover");
+  #wasDragged = false;
   #scale = 1;
   #offset: Point = { x: 0, y: 0 };
 
@@ -50,7 +53,8 @@ class Lightbox {
       this.#button("Zoom in", () => this.#zoom(ZOOM_STEP)),
       this.#button("Fit to screen", () => this.#reset()),
       ...this.#fileButtons(picture),
-      this.#button("Close", () => void this.#close()),
+      ...this.#commentButton(picture),
+      this.#button("Close", () => void this.close()),
     );
     // The toolbar comes first in tab order, before links in the picture.
     this.#dialog.append(bar, this.#image);
@@ -68,6 +72,28 @@ class Lightbox {
     openDialog(this.#dialog);
   }
 
+  /** Lays marks over the picture, which move with it, and puts a sheet below it. */
+  extend(marks: HTMLElement, sheet: HTMLElement, onTap: (x: number, y: number) => void): void {
+    this.#cover.append(marks);
+    this.#dialog.classList.add("has-sheet");
+    this.#dialog.append(this.#cover, sheet);
+    const image: GlobalEventHandlers = this.#image;
+    image.addEventListener("click", ({ clientX, clientY }) => this.#wasDragged || onTap(clientX, clientY));
+  }
+
+  /** Zooms in to at least `scale`, and brings a mark to the middle unless the whole picture is in view. */
+  centre(mark: Element, scale: number): void {
+    this.#zoom(Math.max(1, scale / this.#scale));
+    const { left, right, top, bottom } = mark.getBoundingClientRect();
+    if (this.#scale > 1) this.#move((innerWidth - left - right) / 2, (innerHeight - top - bottom) / 2);
+  }
+
+  /** A picture's own buttons need a pointer that hovers. */
+  #commentButton(picture: Picture): HTMLButtonElement[] {
+    const own = picture.closest("span.diagram-frame")?.querySelector<HTMLElement>(".diagram-comment");
+    return own && mayCompose(own, false) ? [this.#button(own.textContent, () => void this.close().then(() => own.click()))] : [];
+  }
+
   /** Only an upload has a file. An uploaded SVG is an `<img>` here too, in which it can run nothing. */
   #fileButtons(picture: Picture): HTMLButtonElement[] {
     const url = picture.getAttribute("src") ?? "";
@@ -81,10 +107,7 @@ class Lightbox {
   }
 
   #button(name: string, action: () => void): HTMLButtonElement {
-    const button = createEl("button", "button compact", name);
-    button.type = "button";
-    button.addEventListener("click", action);
-    return button;
+    return createButton("button compact", name, action);
   }
 
   readonly #onKeyDown = (event: KeyboardEvent): void => {
@@ -112,10 +135,12 @@ class Lightbox {
   readonly #onPointer = (event: PointerEvent): void => {
     const now = { x: event.clientX, y: event.clientY };
     if (event.type === "pointerdown") {
+      this.#wasDragged = false;
       this.#pointers.set(event.pointerId, now);
     } else if (event.type !== "pointermove") {
       this.#pointers.delete(event.pointerId);
     } else if (this.#hasMoved(event)) {
+      this.#wasDragged = true;
       this.#image.setPointerCapture(event.pointerId);
       const before = pinchOf([...this.#pointers.values()]);
       this.#pointers.set(event.pointerId, now);
@@ -136,7 +161,7 @@ class Lightbox {
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const at = [...this.#image.querySelectorAll("a")].indexOf(link);
-    void this.#close().then(() => this.#original.querySelectorAll("a")[at]?.dispatchEvent(new MouseEvent("click", event)));
+    void this.close().then(() => this.#original.querySelectorAll("a")[at]?.dispatchEvent(new MouseEvent("click", event)));
   };
 
   /** Centres a component that gets keyboard focus outside the window. */
@@ -169,7 +194,8 @@ class Lightbox {
   }
 
   #draw(): void {
-    this.#image.style.transform = `translate(${this.#offset.x}px, ${this.#offset.y}px) scale(${this.#scale})`;
+    this.#cover.style.setProperty("--zoom", String(this.#scale));
+    this.#image.style.transform = this.#cover.style.transform = `translate(${this.#offset.x}px, ${this.#offset.y}px) scale(${this.#scale})`;
   }
 }
 
@@ -181,8 +207,11 @@ function pinchOf(points: Point[]): { middle: Point; width: number } {
 
 const STYLE = `
 .large-picture { position: fixed; inset: 0; inline-size: 100vw; block-size: 100dvh; max-inline-size: none; max-block-size: none; margin: 0; padding: 0; border: 0; overflow: clip; background: var(--surface); color: var(--text) }
-.large-picture > :is(img, svg) { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; padding: 1rem 1rem 4.5rem; object-fit: contain; cursor: grab; touch-action: none; user-select: none }
+.large-picture > :is(img, svg, .large-picture-cover) { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; padding: var(--room, 1rem 1rem 4.5rem); object-fit: contain; cursor: grab; touch-action: none; user-select: none }
 .large-picture img[src^="/pictures/"]:not(.on-dark) { background: white content-box }
 .large-picture > :is(img, svg):active { cursor: grabbing }
+.large-picture-cover { display: grid; container-type: size; pointer-events: none }
+.large-picture.has-sheet { --room: 4.5rem 1rem 8.5rem }
+.has-sheet > .large-picture-bar { inset-block: max(.75rem, env(safe-area-inset-top)) auto }
 .large-picture-bar { position: absolute; z-index: 1; inset-block-end: max(1rem, env(safe-area-inset-bottom)); inset-inline: 0; margin-inline: auto; inline-size: fit-content; max-inline-size: calc(100% - 1rem); display: flex; flex-wrap: wrap; justify-content: center; gap: .25rem; padding: .25rem; border: 1px solid var(--border); border-radius: var(--radius, 10px); background: var(--surface-raised); box-shadow: var(--shadow-high, 0 8px 24px oklch(0 0 0 / .16)) }
 `;

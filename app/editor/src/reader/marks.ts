@@ -3,6 +3,7 @@ import type { Emit, ReadThread } from "../bridge/contract.ts";
 import { frameDrawing, lookOf, paint } from "../threads/highlights.ts";
 import { expandRange } from "../ui/dom.ts";
 import { foldOver, startOf, topOfRange } from "./geometry.ts";
+import { PART, partAt } from "./parts.ts";
 import { PassageLinks } from "./passage-links.ts";
 import { blockOf, locate, type ShownPassage } from "./passages.ts";
 import type { TextSource } from "./text-source.ts";
@@ -48,10 +49,12 @@ export class ThreadHighlights {
   }
 
   setActive(id: string): void {
+    if (this.active?.drawing) frameDrawing(this.active.drawing, null);
     this.#active = id;
     const { active } = this;
     paint("active", active?.painted ?? []);
     for (const { thread, drawing } of this.#passages.values()) if (drawing && !thread.resolved) frameDrawing(drawing, lookOf(thread));
+    if (active?.drawing?.matches(PART) ) frameDrawing(active.drawing, "active");
     const block = active ? blockOf(active) : null;
     if (block === this.#current) return;
     this.#current?.removeAttribute("data-current");
@@ -80,13 +83,23 @@ export class ThreadHighlights {
     return tops;
   }
 
+  /** Returns an open thread or the history on a part. Asking again gives the part's next thread. */
+  threadOn(part: Element): string | null {
+    const own = [...this.#passages.values()].filter(({ drawing, thread }) => drawing === part && (!thread.resolved || thread.kind === "history"));
+    return own[(own.findIndex(({ thread }) => thread.id === this.#active) + 1) % own.length]?.thread.id ?? null;
+  }
+
   /** Returns the thread at a viewport point, preferring the shortest passage, and a comment to a history. */
   threadAt(x: number, y: number): string | null {
     const isHit = (box: DOMRect) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom;
+    const covers = (shown: Element | Range) => [...shown.getClientRects()].some(isHit);
     const hit = [...this.#passages.values()]
-      .filter(({ outer }) => outer[0].getBoundingClientRect().top <= y && outer[1].getBoundingClientRect().bottom >= y)
+      .filter(({ outer, drawing }) => drawing || (outer[0].getBoundingClientRect().top <= y && outer[1].getBoundingClientRect().bottom >= y))
       .filter(({ range }) => !foldOver(startOf(range)))
-      .filter(({ painted, drawing }) => (drawing ? [drawing] : painted).some((part) => [...part.getClientRects()].some(isHit)))
+      .filter(({ painted, drawing }) => {
+        if (drawing?.matches(PART)) return drawing === partAt(x, y) || painted.some((words) => !foldOver(startOf(words)) && covers(words));
+        return (drawing ? [drawing] : painted).some(covers);
+      })
       .sort((a, b) => a.thread.to - a.thread.from - (b.thread.to - b.thread.from));
     return (hit.find(({ thread }) => thread.kind !== "history") ?? hit[0])?.thread.id ?? null;
   }

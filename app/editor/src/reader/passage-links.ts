@@ -4,6 +4,7 @@ import { visitCard } from "../threads/visit-card.ts";
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { elementOf } from "./geometry.ts";
+import { partPassages } from "./parts.ts";
 import type { ShownPassage } from "./passages.ts";
 
 /** The blocks that hold words directly. */
@@ -31,7 +32,10 @@ export class PassageLinks {
     }
     for (const passage of passages) {
       const link = this.#links.get(passage.thread.id) ?? this.#create(passage.thread.id);
-      link.setAttribute("aria-label", labelOf(passage.thread, passage.drawing ? "" : passage.painted.join("")));
+      link.setAttribute(
+        "aria-label",
+        labelOf(passage.thread, passage.drawing ? (partPassages.get(passage.drawing)?.quote ?? "") : passage.painted.join("")),
+      );
       const block = passage.drawing ?? elementOf(passage.range.endContainer)?.closest(TEXT_BLOCK) ?? passage.outer[1];
       if (link.parentElement !== block) block.insertBefore(link, block.matches("li") ? block.querySelector(INNER_BLOCK) : null);
     }

@@ -1,6 +1,7 @@
 /** Finds a thread's passage in the rendered text. */
 import type { ReadThread } from "../bridge/contract.ts";
 import { drawingOf, elementOf, FRAME, outerBlockOf, rangeAround, startOf } from "./geometry.ts";
+import { layersIn, partsOf, smallestAround } from "./parts.ts";
 import { boundsOf } from "./runs.ts";
 import { REMOVED, type TextSource } from "./text-source.ts";
 
@@ -12,7 +13,7 @@ export interface ShownPassage {
   range: Range;
   /** What is highlighted. Empty for a deleted passage, whose range is the block at its spot. */
   painted: Range[];
-  /** The frame of the diagram or picture, if that is all of the passage. */
+  /** The part of a diagram, or the frame of a diagram or picture, if that is all of the passage. */
   drawing: Element | null;
   /** The children of the root in which it starts and ends. */
   outer: [Element, Element];
@@ -25,15 +26,18 @@ export function locate(root: HTMLElement, source: TextSource, thread: ReadThread
   const text = kept ?? (old && old[0] < old[1] ? source.old?.rangeOf(old[0], old[1]) : null);
   const found = text ?? spotOf(source, from);
   if (!found) return null;
-  const drawing = text ? drawnAs(text, kept ? to - from : 0) : null;
-  const range = drawing ? rangeAround(drawing) : found;
+  const part = text && thread.kind !== "suggestion" ? partFor(root, text, kept ? [from, to] : old!, !kept) : null;
+  const drawing = part ?? (text ? drawnAs(text, kept ? to - from : 0) : null);
+  // The difference of an architecture stands above the whole text, and cards must keep the order of their passages.
+  const range = drawing && !drawing.closest(".model-difference") ? rangeAround(drawing) : found;
   const painted = kept && source.old ? withoutRemoved(kept) : text ? [text] : [];
   return { thread, range, painted, drawing, outer: [outerBlockOf(root, startOf(range)), outerBlockOf(root, range.endContainer)] };
 }
 
 /** Returns the innermost block that holds a passage, or its first if it spans several. */
-export function blockOf({ range, drawing }: ShownPassage): Element | null {
-  if (drawing?.matches("div")) return drawing;
+export function blockOf({ range }: ShownPassage): Element | null {
+  const frame = elementOf(range.commonAncestorContainer)?.closest(`div${FRAME}`);
+  if (frame) return frame;
   return elementOf(range.commonAncestorContainer)?.closest(BLOCK) ?? startOf(range).closest(BLOCK);
 }
 
@@ -41,6 +45,16 @@ function spotOf(source: TextSource, offset: number): Range | null {
   const character = source.shown.characterAt(offset);
   const block = character && startOf(character).closest(BLOCK);
   return block ? rangeAround(block) : character;
+}
+
+/** Until an architecture's parts have been measured, its frame stands for them, so that its source stays folded. */
+function partFor(root: HTMLElement, text: Range, [from, to]: [number, number], isOld: boolean): Element | null {
+  if (!startOf(text).closest("pre")) return null;
+  const part = layersIn(root)
+    .map((layer) => layer.find(from, to, isOld))
+    .find(Boolean);
+  const model = part || isOld ? null : root.querySelector("div[data-parts]");
+  return part ?? (smallestAround(partsOf(model), from, to) && model?.closest(FRAME)) ?? null;
 }
 
 /** A passage in a diagram's source is shown on the diagram if that source is hidden, or if it is all of it. */

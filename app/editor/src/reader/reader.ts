@@ -2,6 +2,8 @@
 import type { Emit, Position, ReaderHandle, ReaderOptions, ReadThread } from "../bridge/contract.ts";
 import { revealTarget } from "../page/link-targets.ts";
 import { showDesignCards } from "../references/design-cards.ts";
+import { visitCard } from "../threads/visit-card.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { followOutline } from "../viewport/outline.ts";
 import { PlaceKeeper } from "../viewport/place-keeper.ts";
 import { takePosition } from "../viewport/return.ts";
@@ -9,10 +11,9 @@ import { offerCommands } from "../shortcuts/text-commands.ts";
 import { markBrokenLinks } from "./broken-links.ts";
 import { BlockCursor } from "./block-cursor.ts";
 import { copyLists } from "./copy-lists.ts";
-import { offerDrawingComments } from "./drawing-comments.ts";
 import { enhance } from "./enhance.ts";
 import { enlargePictures } from "./enlarge.ts";
-import { startOf } from "./geometry.ts";
+import { FRAME, rangeAround, startOf } from "./geometry.ts";
 import { trackHover } from "./hover.ts";
 import { showLinkedPassage } from "./linked-passage.ts";
 import { ThreadHighlights } from "./marks.ts";
@@ -65,7 +66,7 @@ class Reader implements ReaderHandle {
     revealTarget();
     this.#found = revealSearchHits(root);
     this.#cleanups = [
-      enhance(root, this.#onEnhanced),
+      enhance(root, { changed: this.#onEnhanced, open: this.#openOn, comment: (drawing) => this.#selection.compose(false, rangeAround(drawing)) }),
       watchTranslation(root, () => {
         for (const map of [source.shown, source.old]) map?.reset();
         this.#onEnhanced();
@@ -82,10 +83,9 @@ class Reader implements ReaderHandle {
       ...(compared ? [trackUnseenChanges(root, emit)] : []),
       followOutline(),
       trackHover(root, this.#marks, emit),
-      offerCommands({ compose: (suggest) => this.#selection.compose(suggest, selectedRange() ?? this.#cursor.range), step: this.#step, origin: readerOrigin(root) }),
+      offerCommands({ compose: (suggest) => this.#selection.compose(suggest, selectedRange() ?? chosenDrawing(document.activeElement) ?? this.#cursor.range), step: this.#step, origin: readerOrigin(root) }),
       this.#listen(),
     ];
-    offerDrawingComments(root, (drawing) => this.#selection.compose(false, drawing));
     const returned = takePosition(root);
     // After the first passages have opened their folds.
     queueMicrotask(() => {
@@ -153,6 +153,13 @@ class Reader implements ReaderHandle {
     return true;
   };
 
+  readonly #openOn = (part: Element, back?: HTMLElement): boolean => {
+    const thread = this.#marks.threadOn(part);
+    if (thread && back) visitCard(thread, this.#emit, () => focusInPlace(back));
+    else if (thread) this.#emit({ type: "thread", thread });
+    return thread !== null;
+  };
+
   readonly #onEnhanced = (): void => {
     this.#redrawn = true;
     // At once, or a click that is meant for the toolbar could meet the text.
@@ -189,12 +196,20 @@ class Reader implements ReaderHandle {
     this.#emit({ type: "layout", tops });
   };
 
-  readonly #onClick = ({ target, clientX, clientY }: MouseEvent): void => {
+  readonly #onClick = ({ target, clientX, clientY, defaultPrevented }: MouseEvent): void => {
+    if (defaultPrevented || !(target instanceof Element)) return;
+    if (target.closest(".diagram-comment")) return void this.#selection.compose(false, chosenDrawing(target));
     if (document.getSelection()?.isCollapsed === false) return;
-    if (!(target instanceof Element) || target.closest("a, button, input, summary")) return;
+    if (target.closest("a, button, input, summary, .diagram-buttons, .diagram-changes")) return;
     const thread = this.#marks.threadAt(clientX, clientY);
     if (thread !== null) this.#emit({ type: "thread", thread });
     // Clicking a picture without a thread enlarges it.
     else target.closest(".diagram-frame")?.querySelector<HTMLElement>(".diagram-enlarge")?.click();
   };
+}
+
+/** Returns the selected part of the drawing around an element, or else all of that drawing. */
+function chosenDrawing(element: Element | null): Range | null {
+  const frame = element?.closest(FRAME);
+  return frame ? rangeAround(frame.querySelector("[data-selected]") ?? frame) : null;
 }

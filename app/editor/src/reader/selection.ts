@@ -4,12 +4,14 @@ import { preloadWriter } from "../bridge/writer.ts";
 import { mayCompose } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
 import type { Passage } from "../passage/link.ts";
-import { hasComposer, isAboutWhole, isComposing, keepsPassage, watchComposer } from "../threads/composer.ts";
+import { hasComposer, isAboutWhole, isComposing, keepsPassage, setDrawn, watchComposer } from "../threads/composer.ts";
 import { paint } from "../threads/highlights.ts";
+import { leaveOnEscape } from "../threads/visit-card.ts";
 import { announce } from "../ui/toast.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { elementOf, FRAME, startOf } from "./geometry.ts";
 import { locatePassage } from "./page-text.ts";
+import { PART } from "./parts.ts";
 import type { QuotedRange, TextSource } from "./text-source.ts";
 import { SelectionToolbar } from "./toolbar.ts";
 import { translatedBlocks } from "./translation.ts";
@@ -149,13 +151,26 @@ export class SelectionTracker {
     if (isAboutWhole()) this.#draft = draftPassage = null;
     const isDrawing = this.#draft && elementOf(this.#draft.commonAncestorContainer)?.closest(FRAME);
     paint("draft", this.#draft && !isDrawing ? [this.#draft] : []);
+    setDrawn(this.#markPart(this.#draft) !== null);
   };
+
+  /** Marks the part of a diagram that a range is on, and no other. */
+  #markPart(range: Range | null): Element | null {
+    const part = range && startOf(range).closest(PART);
+    this.#root.querySelector(`${PART}[data-draft]`)?.removeAttribute("data-draft");
+    part?.setAttribute("data-draft", "");
+    return part;
+  }
 
   readonly #onComposerClose = (isCancelled: boolean): void => {
     const range = isCancelled ? this.#draft : null;
+    const diagram = this.#draft && startOf(this.#draft).closest(PART)?.parentElement;
     this.#draft = draftPassage = null;
     paint("draft", []);
-    if (range) document.getSelection()?.setBaseAndExtent(range.startContainer, range.startOffset, range.endContainer, range.endOffset);
+    this.#markPart(null);
+    if (diagram && isCancelled) focusInPlace(diagram);
+    else if (diagram) leaveOnEscape("article.thread", () => focusInPlace(diagram));
+    else if (range) document.getSelection()?.setBaseAndExtent(range.startContainer, range.startOffset, range.endContainer, range.endOffset);
     else if (this.#read(selectedRange())) document.getSelection()?.removeAllRanges();
     this.#update();
   };

@@ -11,7 +11,8 @@ export function announceChange(first: Element): void {
   const rest = marks.slice(marks.indexOf(first));
   const next = rest.findIndex((mark) => mark !== first && mark.id.startsWith("change-"));
   const own = (next < 0 ? rest : rest.slice(0, next)).filter((mark) => mark === first || !mark.parentElement?.closest(MARKS));
-  const words = own.map(describe).join(" ");
+  const listed = [...first.querySelectorAll(".diagram-changes :is(ins, del)")];
+  const words = (first.matches(".diagram-change") ? ["Changed diagram.", ...listed.map(describe)] : own.map(describe)).join(" ");
   announce(words.length > MAX_CHARACTERS ? `${words.slice(0, MAX_CHARACTERS)}…` : words, "aside");
 }
 

@@ -1,6 +1,7 @@
 /** The source behind a rendered text. A comparison has two, and a selection refers to the new one if it contains any of it. */
 import { CONTEXT_LENGTH, createPassage, type Passage } from "../passage/link.ts";
 import { elementOf, FRAME, rangeAround } from "./geometry.ts";
+import { PART, partPassages } from "./parts.ts";
 import { boundsOf, runOf, SourceMap, type SourceRange } from "./runs.ts";
 import { translatedBlocks } from "./translation.ts";
 
@@ -38,8 +39,8 @@ export class TextSource {
   /** Returns what a DOM range selects, or null if it is outside the text. */
   passageOf(range: Range): QuotedRange | null {
     if (!this.#root.contains(range.commonAncestorContainer)) return null;
-    const frame = elementOf(range.commonAncestorContainer)?.closest(FRAME);
-    if (frame) return drawnPassage(frame);
+    const drawing = elementOf(range.commonAncestorContainer)?.closest(`${PART}, ${FRAME}`);
+    if (drawing) return partPassages.get(drawing) ?? this.#wholeDrawing(drawing);
     const translated = translatedBlocks(this.#root, range);
     if (translated.length > 0) return this.#wholeBlocks(translated);
     const old = this.shown.textRangeOf(range) ? null : this.old?.textRangeOf(range);
@@ -60,6 +61,17 @@ export class TextSource {
     );
   }
 
+  /** A Mermaid diagram's offsets are on the source that follows it, and those of an architecture's difference on its first block. */
+  #wholeDrawing(frame: Element): QuotedRange | null {
+    const source = frame.querySelector(".model-picture")
+      ? this.#root.querySelector("pre:not(del *):has(.language-architecture)")
+      : frame.nextElementSibling;
+    const marked = frame.querySelector<HTMLElement>("[data-b], [data-s]") ?? (source as HTMLElement | null);
+    const place = marked && (marked instanceof HTMLImageElement ? runOf(marked) : boundsOf(marked));
+    const quote = frame.matches("div") ? "Diagram" : frame.querySelector("img")?.alt || "Picture";
+    return place && { ...place, quote, ...(isRemoved(frame) && { old: true }) };
+  }
+
   #wholeBlocks(selected: readonly HTMLElement[]): QuotedRange {
     const isOld = this.old !== null && selected.every(isRemoved);
     const blocks = this.old ? selected.filter((block) => isRemoved(block) === isOld) : selected;
@@ -72,12 +84,4 @@ export class TextSource {
     const omitted = this.omitted[isOld ? 1 : 0];
     return this.shown.quoteOf(range, omitted ? `, ${omitted}` : "");
   }
-}
-
-/** A drawing is only ever selected whole. A Mermaid diagram's offsets are on the source that follows it. */
-function drawnPassage(frame: Element): QuotedRange | null {
-  const marked = frame.querySelector<HTMLElement>("[data-b], [data-s]") ?? (frame.nextElementSibling as HTMLElement | null);
-  const place = marked && (marked instanceof HTMLImageElement ? runOf(marked) : boundsOf(marked));
-  const quote = frame.querySelector("img")?.alt || (frame.matches("div") ? "Diagram" : "Picture");
-  return place && { ...place, quote, ...(isRemoved(frame) && { old: true }) };
 }

@@ -1,27 +1,30 @@
 /** A diagram element. It renders when it scrolls into view, again when its source, the colour scheme or the network changes, and shows errors in place. */
-import { isDark, watchScheme } from "../ui/color-scheme.ts";
+import { isDark } from "../ui/color-scheme.ts";
 import { Debouncer, type LastValid, type LiveDrawing } from "./live-element.ts";
-import { draw, type Drawing } from "./mermaid.ts";
+import { draw, type Drawing, type Drawn, type Failure } from "./mermaid.ts";
+import { whenNear } from "./when-near.ts";
+import { createEl, createIcon } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { holdBelow } from "../viewport/place-keeper.ts";
 
-/** How far outside the viewport rendering starts. */
-const PRELOAD_MARGIN = "400px";
-
 /** Creates a diagram. `show` renders it even off screen, and `drawn` is called with the source whenever its size may have changed. */
-export function diagramElement(source: string, drawn: (source: string) => void, last: LastValid = { source: "" }): LiveDrawing & { show: () => Promise<void> } {
+export function diagramElement(
+  source: string,
+  drawn: (source: string, drawing: Drawing) => void,
+  last: LastValid = { source: "" },
+  hasParts = false,
+): LiveDrawing & { show: () => Promise<void> } {
   adoptStyles("diagram", STYLE);
   const element = document.createElement("div");
   element.className = "diagram";
   element.setAttribute("aria-busy", "true");
-  let isSeen = false;
   let requested = 0;
   let shown = 0;
   const show = async () => {
     const request = ++requested;
     const now = source;
     const dark = isDark();
-    const drawing = await draw(now, dark);
+    const drawing = await draw(now, dark, hasParts ? {} : undefined);
     if ("svg" in drawing) last.source = now;
     const good = "svg" in drawing || last.source === "" ? drawing : await draw(last.source, dark);
     const parts = "svg" in good ? [await loadImage(good, now)] : [];
@@ -30,23 +33,11 @@ export function diagramElement(source: string, drawn: (source: string) => void, 
     shown = request;
     holdBelow(element);
     element.removeAttribute("aria-busy");
-    element.replaceChildren(...parts, ...("error" in drawing ? [errorElement(drawing.error)] : []));
-    drawn(now);
+    element.replaceChildren(...("error" in drawing ? [errorElement(drawing, now, parts.length > 0)] : []), ...parts);
+    drawn(now, drawing);
   };
-  const observer = new IntersectionObserver(
-    (entries) => {
-      if (!entries.some((entry) => entry.isIntersecting)) return;
-      observer.disconnect();
-      isSeen = true;
-      void show();
-    },
-    { rootMargin: PRELOAD_MARGIN },
-  );
-  observer.observe(element);
-  const rerender = () => isSeen && void show();
-  const debouncer = new Debouncer(rerender);
-  const unwatch = watchScheme(rerender);
-  addEventListener("online", rerender);
+  const near = whenNear(element, show);
+  const debouncer = new Debouncer(near.again);
   const redraw = (next: string) => {
     source = next;
     debouncer.schedule();
@@ -54,15 +45,14 @@ export function diagramElement(source: string, drawn: (source: string) => void, 
   const stop = () => {
     shown = Infinity;
     debouncer.stop();
-    observer.disconnect();
-    unwatch();
-    removeEventListener("online", rerender);
+    near.stop();
   };
   return { element, show, redraw, stop };
 }
 
 /** Waits for the image to load, so that the previous one stays until then. */
-async function loadImage(drawing: Extract<Drawing, { svg: string }>, source: string): Promise<HTMLImageElement> {
+export async function loadImage(drawing: Drawn, source: string): Promise<HTMLImageElement> {
+  adoptStyles("diagram", STYLE);
   const image = document.createElement("img");
   image.alt = drawing.title === "" ? `Diagram: ${firstLine(source)}` : drawing.title;
   image.width = drawing.width;
@@ -75,12 +65,12 @@ async function loadImage(drawing: Extract<Drawing, { svg: string }>, source: str
   return image;
 }
 
-function errorElement(error: string): HTMLElement {
-  const line = document.createElement("p");
-  line.className = "diagram-error";
-  line.setAttribute("role", "status");
-  line.textContent = error;
-  return line;
+function errorElement({ error, line }: Failure, source: string, hasDrawing: boolean): HTMLElement {
+  const [row, text] = [createEl("p", "diagram-error"), line ? source.split("\n")[line - 1] : undefined];
+  row.setAttribute("role", "status");
+  const words = createEl("span", "", text === undefined ? error : `Line ${line} cannot be drawn: ${text.trim()}`);
+  row.append(createIcon("circle-alert"), words, hasDrawing ? createEl("small", "", "The drawing is the last that worked") : "");
+  return row;
 }
 
 function firstLine(source: string): string {
@@ -89,7 +79,12 @@ function firstLine(source: string): string {
 }
 
 const STYLE = `
-.diagram { min-block-size: 3rem; overflow-x: auto; text-align: center }
+.diagram { min-block-size: 3rem; text-align: center }
 .diagram img { max-inline-size: 100%; block-size: auto; display: inline-block }
-.diagram-error { margin: .5rem 0 0; text-align: start; white-space: pre-wrap; font: .8125rem/1.5 var(--font-mono, monospace); color: var(--danger, light-dark(oklch(.5 .19 25), oklch(.78 .13 25))) }
+.diagram-error { display: flex; align-items: center; gap: .5rem; margin: 0; padding: .25rem .75rem; border-radius: var(--radius-small); text-align: start;
+  background: var(--danger-soft); color: var(--danger); font: var(--size-sm)/1.25rem var(--font-ui); overflow-wrap: anywhere }
+.diagram-error > span { flex: 1; min-inline-size: 0; overflow: hidden; text-overflow: ellipsis }
+.diagram-error > small { color: var(--text); font: inherit }
+.diagram-error + img { opacity: .35 }
+@media (max-width: 40rem) { .diagram-error > small { display: none } }
 `;

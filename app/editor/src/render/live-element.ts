@@ -1,4 +1,5 @@
 /** Shared types and debouncing for diagrams and formulas that re-render while being edited. */
+import type { Drawing } from "./mermaid.ts";
 
 export interface LiveDrawing {
   element: HTMLElement;
@@ -13,7 +14,7 @@ export interface LastValid {
 }
 
 /** Creates a drawing. `drawn` is called with the source whenever its size may have changed. */
-export type CreateDrawing = (source: string, drawn: (source: string) => void, last: LastValid) => LiveDrawing;
+export type CreateDrawing = (source: string, drawn: (source: string, drawing?: Drawing) => void, last: LastValid) => LiveDrawing;
 
 /** Waits for a pause, so that rendering never delays a keystroke. */
 const DEBOUNCE_MS = 120;

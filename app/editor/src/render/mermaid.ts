@@ -1,20 +1,41 @@
 /**
- * Renders Mermaid diagrams one at a time in a hidden iframe with an opaque origin, which contains any exploit. Only the image comes back, and a frame
- * that times out is discarded.
+ * Renders Mermaid diagrams one at a time in a hidden iframe with an opaque origin, which contains any exploit. Only the image and
+ * checked numbers and text come back, and a frame that times out is discarded.
  */
+import { isTyping } from "../ui/typing.ts";
+import { readShapes, type Shape, type Sign } from "./shapes.ts";
 
-export type Drawing = { svg: string; width: number; height: number; title: string } | { error: string };
+export interface Drawn {
+  svg: string;
+  width: number;
+  height: number;
+  title: string;
+  shapes: Shape[];
+}
+
+export interface Failure {
+  error: string;
+  /** Set if Mermaid refused the source: the line of the fault from 1, or null. */
+  line?: number | null;
+}
+
+export type Drawing = Drawn | Failure;
 
 export interface DrawRequest {
   id: number;
   source: string;
   dark: boolean;
+  /** Asks for the shapes, and for outlines around the parts with these keys. */
+  signs?: Record<string, Sign> | undefined;
+  /** Asks only whether the source parses. */
+  isCheck?: boolean;
 }
 
 /** Limits how much of a reader's CPU a hostile diagram can use. */
 const RENDER_TIMEOUT_MS = 5_000;
 /** For loading Mermaid itself, about 700 KB. */
 const LOAD_TIMEOUT_MS = 30_000;
+const TYPING_POLL_MS = 50;
 /** The oldest drawing is evicted first. */
 const CACHE_SIZE = 100;
 
@@ -24,11 +45,11 @@ let frame: Promise<HTMLIFrameElement> | null = null;
 let lastId = 0;
 
 /** Renders a diagram after all earlier requests. Never rejects. */
-export function draw(source: string, dark: boolean): Promise<Drawing> {
-  const key = `${dark ? "dark" : "light"} ${source}`;
+export function draw(source: string, dark: boolean, signs?: Record<string, Sign>): Promise<Drawing> {
+  const key = JSON.stringify([source, dark, signs]);
   const known = drawings.get(key);
   if (known) return Promise.resolve(known);
-  const drawing = queue.then(() => drawings.get(key) ?? drawNow(source, dark));
+  const drawing = queue.then(() => drawings.get(key) ?? drawNow({ source, dark, signs }));
   queue = drawing;
   return drawing.then((result) => {
     // Errors are not cached, because they may be timeouts.
@@ -37,19 +58,28 @@ export function draw(source: string, dark: boolean): Promise<Drawing> {
   });
 }
 
+/** Whether Mermaid refuses a source. */
+export async function isBroken(source: string): Promise<boolean> {
+  const checked = queue.then(() => drawNow({ source, dark: false, isCheck: true }));
+  queue = checked;
+  return "line" in (await checked);
+}
+
 function addToCache(key: string, drawing: Drawing): void {
   drawings.set(key, drawing);
   const oldest = drawings.keys().next();
   if (drawings.size > CACHE_SIZE && !oldest.done) drawings.delete(oldest.value);
 }
 
-async function drawNow(source: string, dark: boolean): Promise<Drawing> {
+async function drawNow(request: Omit<DrawRequest, "id">): Promise<Drawing> {
   // The service worker does not serve a frame with an opaque origin, so Mermaid needs the network.
   if (!frame && !navigator.onLine) return { error: "This diagram will appear when you are back online." };
   try {
     frame ??= loadFrame();
     const ready = await frame;
-    return await requestDrawing(ready, { id: ++lastId, source, dark });
+    // Some browsers run the frame on the page's thread, where a large diagram would hold up the next key.
+    while (isTyping()) await new Promise((resolve) => setTimeout(resolve, TYPING_POLL_MS));
+    return await requestDrawing(ready, { id: ++lastId, ...request });
   } catch {
     void frame?.then((old) => old.remove()).catch(() => undefined);
     frame = null;
@@ -103,8 +133,8 @@ function asDrawing(data: unknown, id: number): Drawing | null {
   if (typeof data !== "object" || data === null) return null;
   const response = data as Record<string, unknown>;
   if (response["id"] !== id) return null;
-  const { svg, width, height, title, error } = response;
-  if (typeof error === "string") return { error: error.slice(0, 300) };
+  const { svg, width, height, title, shapes, error, line } = response;
+  if (typeof error === "string") return { error: error.slice(0, 300), line: Number.isInteger(line) ? Number(line) : null };
   if (typeof svg !== "string" || typeof width !== "number" || typeof height !== "number") return { error: "This diagram could not be drawn." };
-  return { svg, width, height, title: typeof title === "string" ? title.slice(0, 300) : "" };
+  return { svg, width, height, title: typeof title === "string" ? title.slice(0, 300) : "", shapes: readShapes(shapes, width, height) };
 }

@@ -17,6 +17,11 @@ export function isAboutWhole(): boolean {
   return document.querySelector(`${FORM}[data-whole]`) !== null;
 }
 
+/** Makes the form name its passage as a part of a diagram. */
+export function setDrawn(isDrawn: boolean): void {
+  document.querySelector(FORM)?.toggleAttribute("data-drawn", isDrawn);
+}
+
 /** Whether the form has the focus. */
 export function isComposing(): boolean {
   return document.activeElement?.closest(FORM) != null;

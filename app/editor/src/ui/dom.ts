@@ -7,6 +7,13 @@ export function createEl<Name extends keyof HTMLElementTagNameMap>(name: Name, c
   return element;
 }
 
+export function createButton(className: string, text: string, press: () => void): HTMLButtonElement {
+  const button = createEl("button", className, text);
+  button.type = "button";
+  button.addEventListener("click", press);
+  return button;
+}
+
 export function setAttrs(element: Element, attributes: Readonly<Record<string, string>>): void {
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
 }

@@ -9,7 +9,7 @@ import type { Finding, Analysis } from "../../src/architecture/worker-client.ts"
 import { filterByPrefix } from "../../src/architecture/complete.ts";
 import { analysisField, mapRange, mergeAnalysis, setAnalysis } from "../../src/architecture/state.ts";
 import { architectureColours, KINDS, PROPERTIES } from "../../src/architecture/language.ts";
-import { componentLine, appendToBlock, renameEdits, formatEdits, toIdentifier } from "../../src/architecture/edits.ts";
+import { componentLine, appendToBlock, relabelEdits, renameEdits, formatEdits, toIdentifier } from "../../src/architecture/edits.ts";
 import { toDiagnostics } from "../../src/architecture/diagnostics.ts";
 import { diagramDecorations } from "../../src/architecture/decorations.ts";
 import { countMarks } from "../../src/architecture/widget.ts";
@@ -92,6 +92,8 @@ test("a component is renamed wherever it is named, and nowhere else", () => {
   const text = "service web # web\nweb -> web-2";
   const names = [{ name: "web", from: 8, declares: true }, { name: "web", from: 18, declares: false }, { name: "web-2", from: 25, declares: false }];
   assert.equal(after(text, renameEdits(names, "web", "shop")), "service shop # web\nshop -> web-2");
+  const relabelled = (doc: string) => after(doc, relabelEdits(EditorState.create({ doc }), names.slice(0, 1), "web", "Web shop"));
+  assert.deepEqual(['service web "Web"', 'service web "Front"'].map(relabelled), ['service web "Web shop"', 'service web "Front"']);
 });
 
 test("formatting changes only what differs in each line", () => {

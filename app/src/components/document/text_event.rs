@@ -43,8 +43,6 @@ pub enum TextEvent {
     Paused {},
     /// Editor only: the user is about to make their first edit here.
     FirstEdit {},
-    /// Reader only: the server has edited the live text for the user.
-    Edited {},
     /// Reader only: the `id` of the heading being read.
     Heading { anchor: String },
     /// Editor only: the offset being read.

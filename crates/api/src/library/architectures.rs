@@ -3,7 +3,7 @@
 //! Such a click is an edit of the live text if the caller is an author who may edit it now, and otherwise a suggestion.
 
 use model::architecture::{ArchitecturePage, ArchitectureQuery};
-use model::architecture_edit::{ArchitectureEdit, FindingName, SequenceAnalysis, SequenceChoice};
+use model::architecture_edit::{ArchitectureEdit, DiagramParts, FindingName, SequenceAnalysis, SequenceChoice};
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 
@@ -39,6 +39,9 @@ operations! {
         #[serde(default)]
         choice: Option<SequenceChoice>,
     } -> SequenceAnalysis, rpc: "/rpc/architectures/analyse_sequence", continue_as: true;
+
+    /// Lists the boxes, arrows and messages of a fenced Mermaid block that the editor shows, as JSON. Changes nothing.
+    ListDiagramParts { proposal: ProposalId, block: String } -> DiagramParts, rpc: "/rpc/architectures/diagram_parts", continue_as: true;
 
     /// Adds a block with a sequence diagram's flow after that diagram, as `AnalyseSequence` gives it without a choice. Role: commenter.
     /// Conflicts: `diagram-gone`, `flow-exists`, `not-open`, `too-many-threads`.

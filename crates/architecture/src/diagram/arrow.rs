@@ -22,7 +22,7 @@ pub fn draw(out: &mut String, scene: &Scene, arrow: usize, emphasis: Emphasis) -
         Emphasis::Current => (ACCENT, "4", 7),
     };
     let dashes = if scene.model.dependencies[dependency].mode == DependencyMode::Call { "" } else { r#" stroke-dasharray="6 4""# };
-    open_group(out, r#" data-arrow="""#, &describe_dependency(scene.model, dependency))?;
+    open_group(out, &format!(r#" data-arrow="{dependency}""#), &describe_dependency(scene.model, dependency))?;
     write!(out, r#"<path fill="none" stroke="{colour}" stroke-width="{thickness}"{dashes} d="M{} {}"#, points[0].0, points[0].1)?;
     for corner in points.windows(3) {
         let (before, (x, y), after) = (towards(corner[1], corner[0]), corner[1], towards(corner[1], corner[2]));

@@ -24,7 +24,8 @@ pub fn draw(out: &mut String, scene: &Scene, component: usize, emphasis: Emphasi
         let current = if is_selected { r#" aria-current="true""# } else { "" };
         write!(out, r#"<a href="{}"{current}>"#, escaped(&link(component)))?;
     }
-    open_group(out, if emphasis == Emphasis::Current { r#" data-current="""# } else { "" }, &title)?;
+    let current = if emphasis == Emphasis::Current { r#" data-current="""# } else { "" };
+    open_group(out, &format!(r#" data-box="{component}"{current}"#), &title)?;
 
     let holds_data = declared.kind.is_operated_by_us() && declared.kind != ComponentKind::Service;
     let (fill, stroke, thickness) = match emphasis {

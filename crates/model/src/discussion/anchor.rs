@@ -21,7 +21,7 @@ pub use compact::has_same_characters;
 pub use edit::FittedEdit;
 pub use index::IndexedText;
 use serde::{Deserialize, Serialize};
-pub use surroundings::Surroundings;
+pub use surroundings::{Surroundings, WHOLE_DIAGRAM};
 
 /// Characters of context stored on each side of a quote.
 const CONTEXT_CHARS: usize = 32;

@@ -144,6 +144,9 @@ pub struct Thread {
     /// Set if its starter has finished a review since.
     #[serde(default)]
     pub in_review: Option<ReviewPart>,
+    /// The name of the box, arrow, message or diagram that the quote is the source of.
+    #[serde(default)]
+    pub part: Option<String>,
 }
 
 /// What a thread is to a finished review.
@@ -158,12 +161,27 @@ pub enum ReviewPart {
 impl Thread {
     /// Compares all but the anchors, whose offsets change whenever somebody types above the passage.
     pub fn reads_like(&self, other: &Self) -> bool {
-        let Self { id, draft, kind, anchor: _, quote, revision, resolved, answered, assignee, due, yours, suggestion, comments, in_review } =
-            self;
+        let Self {
+            id,
+            draft,
+            kind,
+            anchor: _,
+            quote,
+            revision,
+            resolved,
+            answered,
+            assignee,
+            due,
+            yours,
+            suggestion,
+            comments,
+            in_review,
+            part,
+        } = self;
         (*id, *draft, *kind, *revision, *yours, *in_review)
             == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review)
             && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
-            && (quote, suggestion, comments) == (&other.quote, &other.suggestion, &other.comments)
+            && (quote, part, suggestion, comments) == (&other.quote, &other.part, &other.suggestion, &other.comments)
     }
 
     /// Returns whether the page shows the whole thread ahead of the server, which may not know its id yet.
@@ -288,6 +306,7 @@ mod tests {
         let id = ThreadId(uuid::Uuid::from_u128(number));
         Thread {
             in_review: None,
+            part: None,
             id,
             draft: false,
             kind: Kind::Nit,

@@ -57,3 +57,10 @@ pub struct SequenceChoice {
     /// The ids of the participants that can fail separately.
     pub separate: Vec<String>,
 }
+
+/// The boxes, arrows and messages of a diagram.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DiagramParts {
+    /// The JSON that a rendered text has in `data-parts`.
+    pub parts: String,
+}

@@ -69,6 +69,9 @@ pub struct SendAdvice {
     pub objectors: Vec<(Person, String)>,
     /// The headings of the template's sections that are still empty, or still have its example.
     pub unused: Vec<String>,
+    /// Each Mermaid diagram's heading, UTF-16 offset and source. Only a browser can tell whether Mermaid draws it.
+    #[serde(default)]
+    pub diagrams: Vec<(String, u32, String)>,
 }
 
 /// One reason why a person is asked to review.

@@ -1,7 +1,5 @@
 //! Writes the block-level diff: equal blocks as they are, edited blocks compared inside, added and removed blocks marked whole.
 
-use std::slice::from_ref;
-
 use super::plan::{Change, Inside};
 use super::{DiffSide, DiffWriter, structure};
 use crate::tree::{Block, BlockKind};
@@ -76,16 +74,6 @@ impl DiffWriter<'_, '_> {
                 self.write_changes(changes);
             }
         }
-    }
-
-    /// Shows two diagrams side by side, and below them their source with its words marked, which a drawing cannot show.
-    fn diff_diagram(&mut self, old: &Block<'_>, new: &Block<'_>) {
-        self.write_labels();
-        self.writer.out.push_str("<div class=\"before-after\">");
-        self.mark_block(DiffSide::Old, "block", old);
-        self.mark_block(DiffSide::New, "block", new);
-        self.writer.out.push_str("</div>");
-        self.diff_words(from_ref(old), from_ref(new));
     }
 
     /// Marks a whole block. For items and cells the mark goes inside, because lists and tables allow no other children.

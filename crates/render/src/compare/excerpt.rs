@@ -3,16 +3,19 @@
 
 use model::thread::Blocks;
 
+use self::drawn::{DrawnChanges, DrawnPassage};
 use self::nearby::FreeChanges;
 use self::pairs::Pairs;
 use self::pieces::{Compared, Content, Piece, Role};
 use self::units::{Selection, Units};
+use crate::diagrams::Diagrams;
 use crate::diff::{Hunk, trimmed};
 use crate::targets::Targets;
 use crate::tree;
 use crate::utf16::Utf16Offsets;
 
 mod cut;
+mod drawn;
 mod html;
 mod nearby;
 mod pairs;
@@ -53,13 +56,15 @@ pub fn of(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Ta
 fn compare(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
     let (before, after) = (tree::build_with_links(old, targets).blocks, tree::build_with_links(new, targets).blocks);
     let pairs = Pairs::new(&before, &after);
+    let diagrams = (Diagrams::in_blocks(old, &before), Diagrams::in_blocks(new, &after));
+    let drawn = DrawnChanges::new(&diagrams.0, &diagrams.1, &pairs.changed);
     let (before, after) = (Units::new(old, &before), Units::new(new, &after));
-    let (free, offsets) = (FreeChanges::new(&before, &after, &pairs, points), [old, new].map(Utf16Offsets::new));
+    let (free, offsets) = (FreeChanges::new(&before, &after, &pairs, &drawn, points), [old, new].map(Utf16Offsets::new));
     let to_blocks = |lines: Vec<&Hunk>| Blocks {
         old: lines.iter().map(|one| (offsets[0].at(one.old.start), offsets[0].at(one.old.end))).collect(),
         new: lines.iter().map(|one| (offsets[1].at(one.new.start), offsets[1].at(one.new.end))).collect(),
     };
-    let mut passages = passages.to_vec();
+    let (asked, mut passages) = (passages, passages.to_vec());
     let mut selections: Vec<(Selection, usize)> =
         passages.iter_mut().map(|passage| Selection::new(&before, &after, &pairs, passage)).zip(0..).collect();
     // Passages in the same blocks share one diff, because a block can be very long.
@@ -83,17 +88,20 @@ fn compare(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &T
             let mut pieces = cut::shorten(&all, start, selection.is_cut);
             let is_whole = cut::is_whole(&all, &pieces);
             pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
+            let changed = !is_same || above.is_some() || below.is_some();
+            let DrawnPassage { own, blocks: lines, is_whole } = drawn.passage(&asked[index]).unwrap_or_else(|| {
+                let html = if changed { drawn.lead(&asked[index]) } else { String::new() } + &html::write(&pieces);
+                DrawnPassage { own: Excerpt { html, changed, ..Excerpt::default() }, blocks: lines.clone(), is_whole: changed && is_whole }
+            });
             let at = passages[index].new.start;
             let (heading, section) = after.section_at(at);
             let nearby: Vec<_> = free.near(at, &section, &lines).collect();
-            let changed = !is_same || above.is_some() || below.is_some();
             excerpts[index] = Excerpt {
-                html: html::write(&pieces),
-                changed,
                 section: heading.to_owned(),
-                nearby: nearby.iter().map(|(html, _)| html.clone()).collect(),
-                shown: to_blocks(Vec::from_iter((changed && is_whole).then_some(&lines))),
+                nearby: own.nearby.into_iter().chain(nearby.iter().map(|(html, _)| html.clone())).collect(),
+                shown: to_blocks(Vec::from_iter(is_whole.then_some(&lines))),
                 shown_nearby: to_blocks(nearby.iter().filter_map(|(_, lines)| lines.as_ref()).collect()),
+                ..own
             };
         }
     }

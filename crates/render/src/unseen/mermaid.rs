@@ -32,7 +32,7 @@ const MIN_OPACITY: f64 = 0.3;
 
 /// Returns a label with all of the source if a part may be hidden, or else with its comments, if it has any.
 pub fn unseen(source: &str) -> Option<(&'static str, String)> {
-    if hides(source) {
+    if may_hide_label(source) {
         return Some(("Part of this diagram may be hidden", source.trim().to_owned()));
     }
     let is_comment =
@@ -41,7 +41,7 @@ pub fn unseen(source: &str) -> Option<(&'static str, String)> {
     (!comments.is_empty()).then(|| ("This diagram has comments that are not shown", comments.join("\n")))
 }
 
-fn hides(source: &str) -> bool {
+pub fn may_hide_label(source: &str) -> bool {
     let entity = |found: &regex::Captures<'_>| match found.get(1) {
         Some(number) => format!("&#{};", number.as_str()),
         None => format!("&{};", &found[2]),

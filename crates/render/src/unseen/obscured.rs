@@ -9,7 +9,7 @@ use super::{Piece, maths, mermaid};
 use crate::embedded;
 use crate::invisible::{invisible_runs, is_covered};
 use crate::targets::Targets;
-use crate::tree::{Block, Inline, Picture};
+use crate::tree::{Block, Inline, Picture, visit};
 
 /// How much of its line is shown on each side of a hidden character.
 const CONTEXT_BYTES: usize = 60;
@@ -65,13 +65,6 @@ pub(super) fn characters<'s>(
         }
     }
     rows
-}
-
-fn visit<'a>(blocks: &[Block<'a>], each: &mut impl FnMut(&Block<'a>)) {
-    for block in blocks {
-        each(block);
-        visit(&block.blocks, each);
-    }
 }
 
 fn warning(picture: &Picture, targets: &Targets) -> Option<String> {

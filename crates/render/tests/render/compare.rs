@@ -91,7 +91,7 @@ fn a_changed_cell_is_marked_in_its_cell() {
 
 #[test]
 fn a_changed_diagram_is_shown_before_and_after() {
-    let html = rendered_diff("```mermaid\nflowchart LR\n  a --> b\n```", "```mermaid\nflowchart LR\n  a --> c\n```");
+    let html = rendered_diff("```mermaid\nflowchart LR\n  a --> b\n```", "```mermaid\nflowchart TD\n  a --> c\n```");
     assert!(
         html.starts_with("<div class=\"before-after\"><del class=\"block change\" id=\"change-1\"><pre class=\"mermaid-source\""),
         "{html}"

@@ -105,7 +105,7 @@ fn addresses_formatting_and_structure_count_as_changes() {
 fn rows_code_and_pictures_are_inline() {
     let table = |code: &str| format!("| Fails | Code |\n|---|---|\n| The database | {code} |\n| The bank | 409 |\n");
     assert_changed(&table("500"), &table("503"), "database", "The <mark>database</mark> · <del>500</del><ins>503</ins>");
-    let code = "```mermaid\ngraph LR\na --> b\n```\n";
+    let code = "```text\ngraph LR\na --> b\n```\n";
     assert_eq!(excerpt(code, code, "LR").html, "graph <mark>LR</mark><br>a --&gt; b");
     let picture = format!("See ![the plan](/pictures/{}-12x8.png)", "a".repeat(64));
     assert_eq!(excerpt(&picture, &picture, "See").html, "<mark>See</mark> <span class=\"image\">the plan</span>");

@@ -14,7 +14,9 @@ pub enum Piece {
 /// Elements without an end tag.
 pub const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 
-const ATTRIBUTES: [&str; 23] = [
+const ATTRIBUTES: [&str; 25] = [
+    "data-change",
+    "data-parts",
     "data-label",
     "data-picture",
     "aria-label",

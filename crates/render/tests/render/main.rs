@@ -8,6 +8,7 @@ use render::{Targets, TextEdit};
 mod addresses;
 mod compare;
 mod corpus;
+mod diagrams;
 mod enclosures;
 mod excerpts;
 mod first_sentence;

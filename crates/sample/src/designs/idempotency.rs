@@ -36,6 +36,8 @@ pub(super) const IDEMPOTENCY: SampleDesign = SampleDesign {
                     ("in Redis", "in the ledger’s database"),
                     ("once we have booked", "in the transaction that books"),
                     ("releases it within 60 seconds", "asks the processor after two minutes"),
+                    ("Wait a minute", "Wait two minutes"),
+                    ("release[Release the key]", "ask[Ask the processor]"),
                 ]),
                 Answer(A_DAY, "Three days now."),
                 Answer(REDIS, "One commit covers both now."),

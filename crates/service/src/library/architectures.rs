@@ -13,6 +13,7 @@ use crate::{Handle, Result, Service};
 
 mod answers;
 mod findings;
+mod parts;
 mod sequences;
 mod writing;
 

@@ -164,6 +164,8 @@ impl RenderCache {
                 && let Some(difference) = ModelDifference::between(&from, &to)
             {
                 comparison.html = (difference.folded() + &comparison.html).into();
+            } else if let Some(html) = render::draw_unchanged_model(&comparison.html, &from, &to) {
+                comparison.html = html.into();
             }
             Arc::new(comparison)
         });

@@ -13,6 +13,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::architectures::AnalyseText>(),
     Entry::of::<api::architectures::AnswerFinding>(),
     Entry::of::<api::architectures::GetArchitecture>(),
+    Entry::of::<api::architectures::ListDiagramParts>(),
     Entry::of::<api::architectures::GetFindings>(),
     Entry::of::<api::archives::AttachFile>(),
     Entry::of::<api::archives::CorrectImport>(),

@@ -247,6 +247,7 @@ fn architecture_clicks() -> Vec<Row> {
         function("architectures/analyse_sequence", Read, "shows picture", |ids| {
             form(&[("proposal", &ids.proposal), ("text", "live"), ("diagram", DIAGRAM)])
         }),
+        function("architectures/diagram_parts", Read, "shows parts", |ids| form(&[("proposal", &ids.proposal), ("block", DIAGRAM)])),
         function("architectures/add_sequence", Discuss, "conflict diagram-gone", |ids| {
             form(&[("proposal", &ids.proposal), ("diagram", DIAGRAM)])
         }),

@@ -30,18 +30,19 @@ fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
     let passage = Memo::new(move |_| card.read().passage);
     move || {
         let Passage { has_place, is_lost, note, .. } = passage.get();
-        let (id, quote, revision) = thread.with(|thread| (thread.id, thread.quote.clone(), thread.revision.filter(|_| !is_lost)));
+        let (id, part, revision) = thread.with(|thread| (thread.id, thread.part.clone(), thread.revision.filter(|_| !is_lost)));
+        let (is_drawn, quote) = (part.is_some(), part.unwrap_or_else(|| thread.read().quote.clone()));
         (!quote.is_empty()).then(|| {
             view! {
                 <button
                     type="button"
                     class="thread-quote"
-                    class:same=note.is_none()
+                    class:same=note.is_none() && !is_drawn
                     aria-label=format!("Show in the text: {quote}")
                     disabled=!has_place
                     on:click=move |_| margin.show_passage(id)
                 >
-                    <span class="quote">{spell_out(&quote)}</span>
+                    <span class="quote" class:part-name=is_drawn>{spell_out(&quote)}</span>
                 </button>
                 {note.map(|note| view! { <p class="thread-note">{note}{revision.map(|number| format!(" revision {number}"))}</p> })}
             }

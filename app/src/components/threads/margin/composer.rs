@@ -131,7 +131,7 @@ fn BodyField(text: RwSignal<String>, text_input: NodeRef<Textarea>, is_reason: S
 /// Closes the composer. The text takes the focus back if the composer came from there.
 fn cancel(margin: &MarginState) {
     stored_draft::discard(margin);
-    focus_first(".cm-content:focus, .comment-button, #threads .whole");
+    focus_first(".cm-content:focus, .diagram-parts:focus, .comment-button, #threads .whole");
 }
 
 /// Escape never throws words away.

@@ -64,11 +64,7 @@ pub(super) fn RenderedBody(text: Refetchable<RenderedText>, mount_point: MountPo
     Effect::new(move |before: Option<bool>| {
         let (Some(container), seq) = (container.get(), shown.with(|(_, seq)| *seq)) else { return false };
         let within = ShownTexts { seq, old: None };
-        let handle_event = move |event: TextEvent| {
-            if event.apply_to_margin(&margin, within) == Some(TextEvent::Edited {}) {
-                text.refetch();
-            }
-        };
+        let handle_event = move |event: TextEvent| _ = event.apply_to_margin(&margin, within);
         // Waits until the new text is in the page.
         request_animation_frame(move || {
             mount_point.showing(within).mount(|on_event| editor::mount_reader(&container, "{}", on_event), handle_event);

@@ -1,6 +1,7 @@
 //! The "Send for review" dialog, which creates a revision and says what is asked of whom.
 
 mod advice;
+mod diagrams;
 mod due;
 mod reading_lists;
 mod warnings;

@@ -3,7 +3,7 @@ with entries as (
     from unnest($1::uuid[], $2::timestamptz[]) as untold (id, since)
     join inbox on inbox.id = untold.id
 ), own_threads as (
-    select id, kind, quote, created_by, created_at, via, exists (select from reviews where point = threads.id) as is_summary,
+    select id, kind, coalesce(surroundings ->> 'part', quote) as quote, created_by, created_at, via, exists (select from reviews where point = threads.id) as is_summary,
         created_by = any($3::uuid[]) and kind <> 'praise' and resolved_at is null and answered_at is null and due is null as is_point
     from threads
     where design = (select design from proposals where id = (select proposal from entries limit 1))

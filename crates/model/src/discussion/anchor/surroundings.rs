@@ -40,9 +40,31 @@ pub struct Surroundings {
     pub(super) position: Option<WordPosition>,
     /// Whether they have been renewed since the passage lost its anchors.
     is_renewed: bool,
+    /// The name of the box, arrow, message or diagram that the passage was in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    part: Option<String>,
 }
 
+/// The name of a passage that is in a diagram, but in none of its parts.
+pub const WHOLE_DIAGRAM: &str = "Diagram";
+
 impl Passage {
+    #[must_use]
+    pub fn in_part(self, part: Option<String>) -> Self {
+        Self { surroundings: self.surroundings.map(|known| Surroundings { part, ..known }), ..self }
+    }
+
+    /// Returns what the passage is in a drawing. A whole fenced diagram needs no stored name.
+    pub fn part(&self) -> Option<&str> {
+        let is_diagram = matches!(self.quote.trim().split("```").collect::<Vec<_>>()[..], ["", code, ""] if matches!(code.split_whitespace().next(), Some("mermaid" | "architecture")));
+        self.surroundings.as_ref().and_then(|known| known.part.as_deref()).or(is_diagram.then_some(WHOLE_DIAGRAM))
+    }
+
+    /// Returns the words by which people know the passage.
+    pub fn subject(&self) -> &str {
+        self.part().unwrap_or(&self.quote)
+    }
+
     /// Returns whether the text had an equal passage when this one was chosen.
     pub fn has_twins(&self) -> bool {
         self.surroundings.as_ref().is_some_and(|known| !known.twins.is_empty())
@@ -63,12 +85,13 @@ impl Passage {
     pub fn renew(&mut self, last: Option<Self>) {
         let is_alike = |one: &Site, other: &Site| (one.section, one.sentence) == (other.section, other.sentence);
         let had_none = self.surroundings.as_ref().is_some_and(|old| !old.twins.iter().any(|twin| is_alike(twin, &old.site)));
+        let part = self.part().map(str::to_owned);
         let last = last.filter(|last| has_same_characters(&last.quote, &self.quote)).and_then(|last| last.surroundings);
         let Some(mut known) = last.or_else(|| self.surroundings.take()) else { return };
         let (own, count) = (known.site, known.twins.len());
         known.twins.retain(|twin| !had_none || !is_alike(twin, &own));
         let copies = known.copies.saturating_sub(count - known.twins.len());
-        self.surroundings = Some(Surroundings { copies, is_renewed: true, ..known });
+        self.surroundings = Some(Surroundings { copies, is_renewed: true, part, ..known });
     }
 }
 
@@ -99,6 +122,7 @@ impl Compact {
             has_title,
             position: Some(position),
             is_renewed: false,
+            part: None,
         }
     }
 

@@ -51,9 +51,11 @@ impl Matching<'_> {
         let mut scores = vec![0; old.len() * new.len()];
         for i in old.clone() {
             let (sieve, is_summary) = (Sieve::new(&self.old.words[i]), *self.old.kind(i) == BlockKind::Summary);
-            for j in new.clone().filter(|&j| is_summary || sieve.may_match(&self.new.words[j])) {
+            // A diagram whose labels were all reworded is still the diagram in that place.
+            let are_diagrams = |j: usize| self.old.kind(i).is_diagram() && self.new.kind(j).is_diagram();
+            for j in new.clone().filter(|&j| is_summary || are_diagrams(j) || sieve.may_match(&self.new.words[j])) {
                 let overlap = self.overlap(i, j);
-                let score = self.score_of(overlap, i, j);
+                let score = self.score_of(overlap, i, j).max(are_diagrams(j).into());
                 if score == 0 && overlap.may_be_part() {
                     let whole = if overlap.sizes.0 > overlap.sizes.1 { (Some(i), None) } else { (None, Some(j)) };
                     let part = (overlap.common, (i, j));

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
+use super::drawn::DrawnChanges;
 use super::pairs::Pairs;
 use super::pieces::Compared;
 use super::units::{MAX_UNITS, Units};
@@ -16,6 +17,7 @@ const MAX_BLOCKS: usize = 3;
 pub struct FreeChanges<'t> {
     before: &'t Units<'t>,
     after: &'t Units<'t>,
+    drawn: &'t DrawnChanges<'t>,
     /// Each with its HTML and, if that shows the whole change, its lines. Several points may share one block.
     all: Vec<(&'t Hunk, OnceCell<Written>)>,
 }
@@ -23,9 +25,9 @@ pub struct FreeChanges<'t> {
 type Written = Option<(String, Option<Hunk>)>;
 
 impl<'t> FreeChanges<'t> {
-    pub fn new(before: &'t Units<'t>, after: &'t Units<'t>, pairs: &'t Pairs, points: &[Hunk]) -> Self {
+    pub fn new(before: &'t Units<'t>, after: &'t Units<'t>, pairs: &'t Pairs, drawn: &'t DrawnChanges<'t>, points: &[Hunk]) -> Self {
         let is_free = |change: &&Hunk| !points.iter().any(|point| touches(change, point));
-        Self { before, after, all: pairs.changed.iter().filter(is_free).map(|change| (change, OnceCell::new())).collect() }
+        Self { before, after, drawn, all: pairs.changed.iter().filter(is_free).map(|change| (change, OnceCell::new())).collect() }
     }
 
     /// Returns those of a `section` that are nearest to an offset and outside the lines that are `shown` already, in text order.
@@ -42,6 +44,9 @@ impl<'t> FreeChanges<'t> {
     }
 
     fn write(&self, change: &Hunk) -> Written {
+        if let Some((html, is_whole)) = self.drawn.list(change) {
+            return Some((html, is_whole.then(|| change.clone())));
+        }
         let blocks =
             |units: &Units<'t>, bytes: &Range<usize>| if bytes.is_empty() { Vec::new() } else { units.blocks(&units.touched(bytes)) };
         let (mut old, mut new) = (blocks(self.before, &change.old), blocks(self.after, &change.new));

@@ -69,7 +69,7 @@ pub(super) async fn ask(change: &mut Change, context: &ProposalContext, located:
     let mut people = authors(&mut *change.tx, context, i64::MAX).await?;
     people.extend(find_owner(&mut *change.tx, context.design).await?);
     people.retain(|account| *account != by && !mentioned.contains(account));
-    let detail = InboxDetail { quote: Some(render::strip_markup(&located.passage.quote)), started: true, ..InboxDetail::default() };
+    let detail = InboxDetail { quote: Some(render::strip_markup(located.passage.subject())), started: true, ..InboxDetail::default() };
     change.notify(&people, Notification { thread: Some(id), ..change.notification(proposal, InboxReason::Reply, &detail) }).await?;
     change.broadcast(Hint::Threads { team: context.team, id: proposal });
     Ok(id)

@@ -83,6 +83,6 @@ pub(crate) async fn pass_turn(
     let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
     change.clear_notifications(DoneFilter { reason: Some(InboxReason::Reply), thread: Some(thread), ..DoneFilter::default() }).await?;
     let people: Vec<AccountId> = row.turn_state().whose_turn(authors).into_iter().filter(|account| *account != change.by.account).collect();
-    let detail = InboxDetail { quote: Some(row.passage.quote), handed: Some(handover), ..InboxDetail::default() };
+    let detail = InboxDetail { quote: Some(row.passage.subject().into()), handed: Some(handover), ..InboxDetail::default() };
     change.notify(&people, Notification { thread: Some(thread), ..change.notification(proposal, InboxReason::Reply, &detail) }).await
 }

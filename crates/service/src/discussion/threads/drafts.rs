@@ -80,7 +80,7 @@ impl Handle<PublishDraft> for Service {
         let PublishedDraft { thread, new_thread_kind: begins, is_suggestion: suggests, .. } =
             publish(&mut change, &context, Selection::One(draft), &[]).await?.pop().ok_or_else(no_draft)?;
         if begins.is_some() {
-            let quote = db::threads::find(&mut *change.tx, thread).await?.map(|row| row.passage.quote);
+            let quote = db::threads::find(&mut *change.tx, thread).await?.map(|row| row.passage.subject().to_owned());
             let detail = InboxDetail { quote, started: !suggests, suggested: suggests, ..InboxDetail::default() };
             notify_authors(&mut change, &context, thread, &detail, &[]).await?;
         }

@@ -210,6 +210,7 @@ fn thread(
         draft: row.draft,
         kind: row.kind,
         anchor,
+        part: row.passage.part().map(str::to_owned),
         quote: row.passage.quote,
         revision: row.revision,
         resolved: row.resolved.map(|(by, at)| Resolution { by, at }),

@@ -9,10 +9,11 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use db::revisions::RevisionState;
-use model::anchor::{Passage, passage_at, slice};
+use model::anchor::{IndexedText, Passage, slice};
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use model::thread::{ThreadTarget, find_unique_quote};
+use render::Diagrams;
 use rooms::document::Document;
 use rooms::{AnchorRange, CommittedText};
 
@@ -134,7 +135,13 @@ async fn locate_in_frozen(FrozenText { revision, text, state }: FrozenText, (fro
 }
 
 async fn located_in(text: String, range: AnchorRange, (from, to): (u32, u32), revision: Option<i32>) -> Result<LocatedPassage> {
-    run_cpu(text.len(), move || LocatedPassage { range: Some(range), passage: passage_at(&text, from, to), text, revision }).await
+    run_cpu(text.len(), move || {
+        let index = IndexedText::new(&text);
+        let part = Diagrams::of(&text).name_at(&(index.byte_offset(from)..index.byte_offset(to))).map(str::to_owned);
+        let passage = index.passage_at(from, to).in_part(part);
+        LocatedPassage { range: Some(range), passage, text, revision }
+    })
+    .await
 }
 
 fn require_selection((from, to): (u32, u32)) -> Result<()> {

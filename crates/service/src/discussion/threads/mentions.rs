@@ -72,7 +72,7 @@ async fn notify_in_thread(
         return Ok(Vec::new());
     }
     let Some(row) = db::threads::find(&mut *change.tx, thread).await? else { return Ok(Vec::new()) };
-    let detail = InboxDetail { quote: Some(row.passage.quote), ..InboxDetail::default() };
+    let detail = InboxDetail { quote: Some(row.passage.subject().into()), ..InboxDetail::default() };
     let notification = Notification { thread: Some(thread), ..change.notification(proposal, InboxReason::Mentioned, &detail) };
     change.notify_mentioned(markdown, except, notification).await
 }

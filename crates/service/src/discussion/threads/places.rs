@@ -54,7 +54,12 @@ impl Service {
     /// Returns the live text, and the threads where a page shows them in it. One whose passage was deleted is detached.
     pub(super) async fn placed_threads(&self, caller: &Caller, proposal: ProposalId) -> Result<(Vec<Thread>, String)> {
         let (mut threads, Some(located)) = self.load_threads(caller, proposal).await? else { return Ok(Default::default()) };
-        if located.rows.iter().zip(&located.placements).all(|(row, placement)| row.is_about_whole() || placement.unchanged().is_some()) {
+        if located
+            .rows
+            .iter()
+            .zip(&located.placements)
+            .all(|(row, placement)| row.is_about_whole() || placement.unchanged().is_some() && !carry::follows_part(row))
+        {
             return Ok((threads, located.live.text));
         }
         self.charge(caller, Cost::Placement)?;

@@ -53,7 +53,7 @@ pub(crate) async fn post_threads(
     }
     if let Some((id, first)) = new.first() {
         let suggestions = new.iter().filter(|(_, thread)| !thread.edits.is_empty()).count();
-        let detail = describe_threads(&first.located.passage.quote, new.len() - suggestions, suggestions);
+        let detail = describe_threads(first.located.passage.subject(), new.len() - suggestions, suggestions);
         // A mention says all about one thread, but nothing about the others.
         notify_authors(change, context, *id, &detail, if new.len() == 1 { &mentioned } else { &[] }).await?;
         change.broadcast(Hint::Threads { team: context.team, id: context.proposal });

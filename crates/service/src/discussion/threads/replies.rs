@@ -186,6 +186,6 @@ pub(super) async fn notify_of_reply(change: &mut Change, proposal: ProposalId, r
     concerned.retain(|account| !except.contains(account) && !mentioned.contains(account));
     let answer = outcome.filter(|outcome| !outcome.is_from_meeting());
     let handed = answer.map(|outcome| if outcome == Outcome::NotYet { ThreadHandover::Reopened } else { ThreadHandover::Answered });
-    let detail = InboxDetail { quote: Some(thread.passage.quote), handed, ..InboxDetail::default() };
+    let detail = InboxDetail { quote: Some(thread.passage.subject().into()), handed, ..InboxDetail::default() };
     change.notify(&concerned, Notification { thread: Some(thread.id), ..change.notification(proposal, InboxReason::Reply, &detail) }).await
 }

@@ -146,7 +146,7 @@ async fn undo_notifications(change: &mut Change, proposal: ProposalId, row: &Thr
     }
     if let Some(first) = others.last().filter(|_| !unread.is_empty()) {
         let suggestions = db::suggestions::list_by_threads(&mut *change.tx, &ids).await?.len();
-        let detail = describe_threads(&first.passage.quote, ids.len() - suggestions, suggestions);
+        let detail = describe_threads(first.passage.subject(), ids.len() - suggestions, suggestions);
         let notification = change.notification(proposal, InboxReason::Reply, &detail);
         change.notify(&unread, Notification { thread: Some(first.id), at: row.created, ..notification }).await?;
     }

@@ -10,6 +10,7 @@ use model::role::Permission;
 
 use super::{insert_or_find, requests};
 use crate::access::Grant;
+use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
 use crate::{Handle, Result, Service};
 
@@ -28,7 +29,8 @@ impl Handle<GetSendAdvice> for Service {
         objectors.sort_by_key(|(person, _)| person.id);
         objectors.dedup_by_key(|(person, _)| person.id);
         let owners = self.foresee_owners(grant, &context, &text).await?;
-        Ok(SendAdvice { owners, authors, objectors, unused: self.without_leftovers(&context, text).await?.1 })
+        let (diagrams, text) = run_cpu(text.len(), move || (render::mermaid_sources(&text), text)).await?;
+        Ok(SendAdvice { owners, authors, objectors, diagrams, unused: self.without_leftovers(&context, text).await?.1 })
     }
 }
 

@@ -34,6 +34,15 @@ pub enum Carrier {
 }
 
 impl Carrier {
+    /// Returns `None` unless the range is in a part of a diagram that two different texts have.
+    pub fn carry_part(&self, range: (u32, u32)) -> Option<(u32, u32)> {
+        match self {
+            Self::Same => None,
+            Self::Forward(map) => map.carry_part(range),
+            Self::Back(map) => map.carry_part_back(range),
+        }
+    }
+
     pub fn carry(&self, range: (u32, u32)) -> (u32, u32) {
         match self {
             Self::Same => range,

@@ -174,3 +174,19 @@ async fn a_refresh_brings_the_threads_with_their_places_and_diffs_only_if_asked(
     assert!(discussion.diffs.unwrap()[0].changed, "beside an older text too, the point is compared with the newest");
     assert_eq!(whole.me.unwrap().account, world.ada.account);
 }
+
+#[testkit::test]
+async fn a_thread_follows_its_box_and_keeps_its_name(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    let text = |lines: &str| format!("# Flow\n\n```mermaid\nflowchart LR\nstart[Invoice fails] --> retry[Try again]\n{lines}\n```\n");
+    paste(&world, proposal, &text("retry --> warn")).await;
+    world.send(proposal).await.unwrap();
+    let thread = world.start_thread(&world.bo, proposal, "warn", Kind::Question).await;
+    for (lines, expected) in [("retry --> warn\nwarn[Tell them]", "warn[Tell them]"), ("retry --> stop", "")] {
+        paste(&world, proposal, &text(lines)).await;
+        assert_eq!(held(&text(lines), place(&world, proposal, thread, None, Live).await.new), Some(expected));
+        let threads = world.service.call(&world.bo, ListThreads { proposal }).await.unwrap();
+        assert_eq!(threads[0].part.as_deref(), Some("warn"));
+    }
+}

@@ -8,6 +8,7 @@ use model::request::SendAdvice;
 use model::sentence::join_with_others;
 use model::thread::{PointState, Thread};
 
+use super::diagrams::BrokenDiagrams;
 use crate::components::{Call, CallError, Icon, Refetchable, focus_id};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
@@ -57,7 +58,7 @@ pub(super) fn SendWarnings(
         let is_left = |entry: &OutlineEntry| !entry.is_empty && entry.anchor.as_ref().is_some_and(|anchor| anchors.contains(anchor));
         unfinished(&is_left, " still has text from the template", " still have text from the template")
     };
-    view! { <ul class="plain send-warnings">{changed} {unanswered} {move || offer_removal(unused(), remove)} {empty} {left}</ul> <CallError of=remove.value()/> }.into_any()
+    view! { <ul class="plain send-warnings">{changed} {unanswered} {move || offer_removal(unused(), remove)} {empty} {left} <BrokenDiagrams advice/></ul> <CallError of=remove.value()/> }.into_any()
 }
 
 /// Names the sections that match, and counts them.

@@ -42,6 +42,7 @@ fn comment(mine: bool) -> Comment {
 fn open(mine: bool) -> Thread {
     Thread {
         in_review: None,
+        part: None,
         id: ThreadId(Uuid::nil()),
         draft: false,
         kind: Kind::Question,

@@ -1,8 +1,9 @@
-//! Places the threads whose quote is no longer in a text.
+//! Places the threads whose quote is no longer in a text, and those on a part of a diagram.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use db::threads::ThreadRow;
 use model::anchor::{IndexedText, Passage};
 use model::ids::ThreadId;
 use model::revision::ComparisonSide;
@@ -37,7 +38,7 @@ impl ThreadTexts<'_> {
     /// Returns each thread's range in a text, or `None` if it is detached there.
     pub async fn place(&mut self, target: &Arc<AnchoredText>) -> Result<Ranges> {
         let mut places: Ranges = target.placements.iter().map(|placement| placement.unchanged()).collect();
-        let lost: Vec<usize> = (0..places.len()).filter(|index| places[*index].is_none()).collect();
+        let lost: Vec<usize> = (0..places.len()).filter(|index| places[*index].is_none() || follows_part(&self.rows[*index])).collect();
         if lost.is_empty() || target.text.markdown.is_empty() {
             return Ok(places);
         }
@@ -59,8 +60,10 @@ impl ThreadTexts<'_> {
                 let origin = IndexedText::new(&origin.text.markdown);
                 for &(index, range) in threads {
                     let passage = &rows[index].passage;
-                    places[index] =
-                        Some(follow(&origin, &text, passage, carrier.carry(range))).filter(|place| !text.is_twin(*place, passage));
+                    let by_words =
+                        || Some(follow(&origin, &text, passage, carrier.carry(range))).filter(|place| !text.is_twin(*place, passage));
+                    let by_part = carrier.carry_part(range);
+                    places[index] = by_part.filter(|(from, to)| from < to).or(places[index]).or(by_part).or_else(by_words);
                 }
             }
             for (index, place) in places.iter_mut().enumerate().filter(|(_, place)| place.is_none()) {
@@ -70,6 +73,11 @@ impl ThreadTexts<'_> {
         })
         .await
     }
+}
+
+/// A box's quote can be a bare id, which stays in the text when the box is declared on another line.
+pub(super) fn follows_part(row: &ThreadRow) -> bool {
+    row.revision.is_some() && row.passage.part().is_some()
 }
 
 /// Empties a range that has only spaces and signs left of a passage's words, which were then deleted and not rewritten.

@@ -1,17 +1,18 @@
 //! A point's own small diff: what became of its passage and its section since its reviewer last looked.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use api::threads::DiffPoints;
 use async_trait::async_trait;
 use model::account::Caller;
-use model::anchor::{IndexedText, utf16_len};
+use model::anchor::{IndexedText, Passage, WHOLE_DIAGRAM, utf16_len};
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::thread::{OtherChanges, PointDiff};
-use render::{Excerpt, RangePair, Targets};
+use render::{Diagrams, Excerpt, RangePair, Targets};
 
 use super::Ranges;
 use super::texts::{AnchoredText, MAX_TEXTS, ThreadTexts};
@@ -68,12 +69,11 @@ impl Handle<DiffPoints> for Service {
         }
         let length = shown.text.markdown.len() + rows.iter().map(|row| row.passage.quote.len()).sum::<usize>();
         run_cpu(length, move || {
-            let text = IndexedText::new(&shown.text.markdown);
+            let text = ShownText::new(&shown.text.markdown);
             let all = rows.iter().zip(places).zip(diffs).filter(|((row, _), _)| wanted.contains(&row.id));
             let or_by_quote = all.map(|((row, place), diff)| {
                 diff.unwrap_or_else(|| {
-                    let Excerpt { html, changed, .. } =
-                        diff_with_quote(&row.passage.quote, &shown.text.markdown, place.map(|place| bytes_of(&text, place)));
+                    let Excerpt { html, changed, .. } = text.diff_with(&row.passage, place);
                     PointDiff { thread: row.id, html, changed, others: OtherChanges::Unsaid, shown: None }
                 })
             });
@@ -111,14 +111,14 @@ async fn diff_with_revision(
     let points: Vec<RangePair> = (0..rows.len()).filter(|index| !texts.was_settled(&rows[*index], revision)).map(pair).collect();
     let ranges: Vec<RangePair> = group.iter().map(|(index, _)| pair(*index)).collect();
     run_cpu(old.text.markdown.len() + shown.text.markdown.len(), move || {
-        let (was, is) = (IndexedText::new(&old.text.markdown), IndexedText::new(&shown.text.markdown));
+        let (was, is) = (IndexedText::new(&old.text.markdown), ShownText::new(&shown.text.markdown));
         let excerpts = render::excerpts_among(&old.text.markdown, &shown.text.markdown, &ranges, &points, &Targets::default());
         let diffs = group.into_iter().zip(ranges).zip(excerpts).map(|(((index, is_rechecked), (from, to)), excerpt)| {
             let (row, Excerpt { mut html, mut changed, section, nearby, shown: own, shown_nearby: mut blocks }) = (&rows[index], excerpt);
             if is_rechecked || (old.placements[index].unchanged().is_some() && was.has_in_context(from, &row.passage)) {
                 blocks.add(&own);
             } else {
-                Excerpt { html, changed, .. } = diff_with_quote(&row.passage.quote, &shown.text.markdown, Some(bytes_of(&is, to)));
+                Excerpt { html, changed, .. } = is.diff_with(&row.passage, Some(to));
             }
             let others = if nearby.is_empty() { OtherChanges::Unsaid } else { OtherChanges::Nearby(section, nearby) };
             (index, PointDiff { thread: row.id, html, changed, others, shown: Some((revision, blocks)) })
@@ -128,8 +128,24 @@ async fn diff_with_revision(
     .await
 }
 
-fn bytes_of(text: &IndexedText<'_>, (from, to): (u32, u32)) -> (usize, usize) {
-    (text.byte_offset(from), text.byte_offset(to))
+/// A text that stored passages are compared with.
+struct ShownText<'t> {
+    markdown: &'t str,
+    index: IndexedText<'t>,
+    diagrams: OnceCell<Diagrams>,
+}
+
+impl<'t> ShownText<'t> {
+    fn new(markdown: &'t str) -> Self {
+        Self { markdown, index: IndexedText::new(markdown), diagrams: OnceCell::new() }
+    }
+
+    fn diff_with(&self, passage: &Passage, place: Option<(u32, u32)>) -> Excerpt {
+        let bytes = place.map(|(from, to)| (self.index.byte_offset(from), self.index.byte_offset(to)));
+        let name = || bytes.and_then(|(start, end)| self.diagrams.get_or_init(|| Diagrams::of(self.markdown)).name_at(&(start..end)));
+        let renamed = passage.part().filter(|old| *old != WHOLE_DIAGRAM).map(|old| Excerpt::of_part(old, name().unwrap_or_default()));
+        renamed.filter(|excerpt| excerpt.changed).unwrap_or_else(|| diff_with_quote(&passage.quote, self.markdown, bytes))
+    }
 }
 
 /// `bytes` is the passage in the shown text; a detached thread's quote appears as deleted.

@@ -10,7 +10,10 @@ use architecture::parse::parse_model;
 use architecture::{Model, overview};
 use model::invisible::spell_out;
 
-use super::escape;
+use super::model_parts;
+use super::part::parts_attribute;
+use crate::escape;
+use crate::utf16::Utf16Offsets;
 
 /// How the writer opens such a block's code. User input never becomes a tag, so this appears nowhere else.
 const CODE: &str = "<code class=\"language-architecture\"";
@@ -33,9 +36,9 @@ pub fn insert_diagram(html: String, markdown: &str) -> String {
         let end = rest[code..].find(BLOCK.1).map_or(rest.len(), |end| code + end + BLOCK.1.len());
         out.push_str(&rest[..start]);
         let name = if let Some(picture) = picture.take() {
-            let source_range = range_attribute(&rest[start..code]);
-            let _ =
-                write!(out, "<div class=\"diagram\" tabindex=\"0\" role=\"group\" aria-label=\"Picture\"{source_range}>{picture}</div>");
+            let attributes =
+                parts_attribute(&model_parts(markdown, &model), &Utf16Offsets::new(markdown)) + &range_attribute(&rest[start..code]);
+            let _ = write!(out, "<div class=\"diagram\" tabindex=\"0\" role=\"group\" aria-label=\"Picture\"{attributes}>{picture}</div>");
             "Source of the picture"
         } else {
             "More of the picture above"
@@ -44,6 +47,14 @@ pub fn insert_diagram(html: String, markdown: &str) -> String {
         rest = &rest[end..];
     }
     out + rest
+}
+
+/// Adds the diagram to a comparison in which no block of the architecture has changed or moved, so that folding the source hides no change.
+pub fn draw_unchanged_model(html: &str, old: &str, new: &str) -> Option<String> {
+    let count = Some(html.matches(CODE).count()).filter(|count| *count > 0)?;
+    let [before, after] = [old, new].map(|text| architecture::block::blocks(text).iter().map(|block| block.text).collect::<Vec<_>>());
+    let is_marked = |code: &str| code.split(BLOCK.1).take(1).any(|code| code.contains("<ins") || code.contains("<del"));
+    (before == after && count == after.len() && !html.split(CODE).skip(1).any(is_marked)).then(|| insert_diagram(html.to_owned(), new))
 }
 
 /// Returns the first sentences about failure, or nothing. They go inside the diagram's element, which scripts know is not the author's text.
@@ -65,8 +76,8 @@ fn range_attribute(tag: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::document;
     use super::insert_diagram;
+    use crate::document;
 
     fn drawn(markdown: &str) -> String {
         insert_diagram(document(markdown).html, markdown)
@@ -84,7 +95,7 @@ mod tests {
             "Source",
             "Text.",
             "More of",
-            "web -&gt; db",
+            "\nweb -&gt; db",
             "More.",
         ];
         let places: Vec<Option<usize>> = order.iter().map(|part| html.find(part)).collect();
@@ -106,6 +117,14 @@ mod tests {
         for markdown in ["```architecture\nsystem Shop\n```", "`<code class=\"language-architecture\"`\n\n```\nservice web\n```"] {
             assert_eq!(drawn(markdown), document(markdown).html);
         }
+    }
+
+    #[test]
+    fn a_comparison_draws_only_an_unchanged_model() {
+        let old = "One.\n\n```architecture\nservice web # one\n```\n";
+        let is_drawn =
+            |new: &str| super::draw_unchanged_model(&crate::compare(old, new, crate::DiffMode::Rendered).html, old, new).is_some();
+        assert!(is_drawn(&old.replace("One", "Two")) && !is_drawn(&old.replace("one", "two")));
     }
 
     #[test]

@@ -1,0 +1,98 @@
+//! A text's diagrams with their boxes, arrows and messages, each of which is a range of the text.
+
+use std::ops::Range;
+
+use architecture::parse::parse_model;
+use model::anchor::WHOLE_DIAGRAM;
+
+use self::drawing::{Drawing, MAX_SCANNED_BYTES, source_of};
+use self::part::Part;
+use crate::tree::{self, Block};
+use crate::utf16::Utf16Offsets;
+
+pub(crate) mod change;
+pub(crate) mod drawing;
+mod model_parts;
+pub(crate) mod model_picture;
+pub(crate) mod part;
+pub(crate) mod successors;
+
+pub(crate) use model_parts::model_parts;
+
+/// A heading is repeated for each of its diagrams.
+const MAX_HEADING_CHARS: usize = 80;
+
+/// The diagrams of one text.
+#[derive(Default)]
+pub struct Diagrams {
+    /// The Mermaid blocks, in order.
+    pub(crate) drawings: Vec<Drawing>,
+    /// The parts of all `architecture` blocks, which are drawn as one.
+    pub(crate) model: Vec<Part>,
+}
+
+impl Diagrams {
+    pub fn of(text: &str) -> Self {
+        Self::in_blocks(text, &blocks_with_mermaid(text))
+    }
+
+    pub(crate) fn in_blocks(text: &str, blocks: &[Block<'_>]) -> Self {
+        let (mut drawings, mut budget) = (Vec::new(), MAX_SCANNED_BYTES);
+        tree::visit(blocks, &mut |block| drawings.extend(Drawing::of(block, &mut budget)));
+        Self { drawings, model: if text.contains("architecture") { model_parts(text, &parse_model(text).model) } else { Vec::new() } }
+    }
+
+    /// Names the smallest part that contains some bytes, or else the Mermaid diagram that does.
+    pub fn name_at(&self, bytes: &Range<usize>) -> Option<&str> {
+        self.part_at(bytes).map(|part| part.name.as_str()).or_else(|| self.drawing_at(bytes).map(|_| WHOLE_DIAGRAM))
+    }
+
+    pub(crate) fn part_at(&self, bytes: &Range<usize>) -> Option<&Part> {
+        let parts = self.drawing_at(bytes).map_or(&self.model, |drawing| &drawing.parts);
+        parts.iter().filter(|part| contains(&part.reach, bytes)).min_by_key(|part| part.span.len())
+    }
+
+    pub(crate) fn drawing_at(&self, bytes: &Range<usize>) -> Option<&Drawing> {
+        self.overlapping(bytes).next().filter(|drawing| contains(&drawing.span, bytes))
+    }
+
+    pub(crate) fn overlapping(&self, bytes: &Range<usize>) -> impl Iterator<Item = &Drawing> + use<'_> {
+        let Range { start, end } = *bytes;
+        self.drawings[self.drawings.partition_point(|drawing| drawing.span.end <= start)..]
+            .iter()
+            .take_while(move |drawing| drawing.span.start < end)
+    }
+}
+
+/// Returns each Mermaid block's heading, UTF-16 offset and source.
+pub fn mermaid_sources(text: &str) -> Vec<(String, u32, String)> {
+    let (mut found, mut heading, units) = (Vec::new(), String::new(), Utf16Offsets::new(text));
+    tree::visit(&blocks_with_mermaid(text), &mut |block| {
+        if let Some(section) = block.section() {
+            heading = model::sentence::truncate_quote(&section.name, MAX_HEADING_CHARS);
+        }
+        found.extend(block.kind.is_diagram().then(|| (heading.clone(), units.at(block.span.start), source_of(block))));
+    });
+    found
+}
+
+/// Returns the parts of a text's Mermaid blocks as JSON.
+pub fn mermaid_parts(text: &str) -> String {
+    let units = Utf16Offsets::new(text);
+    Diagrams::of(text)
+        .drawings
+        .iter()
+        .flat_map(|drawing| &drawing.parts)
+        .map(|part| part.to_json(&units))
+        .collect::<serde_json::Value>()
+        .to_string()
+}
+
+/// Most texts have no diagram, and need no parsing here.
+fn blocks_with_mermaid(text: &str) -> Vec<Block<'_>> {
+    if text.contains("mermaid") { tree::build(text).blocks } else { Vec::new() }
+}
+
+fn contains(outer: &Range<usize>, inner: &Range<usize>) -> bool {
+    !inner.is_empty() && outer.start <= inner.start && inner.end <= outer.end
+}
