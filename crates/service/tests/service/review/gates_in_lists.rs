@@ -76,6 +76,8 @@ async fn first_visit(world: &World, proposals: &[ProposalId]) -> (Home, usize) {
 /// `tracing` decides once for each process whether anybody listens to an event, and another test's thread would decide that nobody does.
 #[testkit::test(own_process)]
 async fn home_agrees_with_each_gate_and_sends_no_more_statements_for_more_proposals(db: PgPool) {
+    // While only one subscriber exists, `tracing` asks whichever task first reaches an event, and a room's task has no subscriber.
+    let _second = tracing::Dispatch::new(tracing_subscriber::registry());
     let (world, mut proposals, mut counts) = (World::new(db).await, Vec::new(), Vec::new());
     for _ in 0..2 {
         for (missing, is_overridden) in CASES {
