@@ -15,6 +15,7 @@ use super::checkout::Link;
 use super::files::{Files, JoinedText};
 use crate::{Error, Result};
 
+mod adopt;
 mod ancestor;
 mod git;
 mod mistakes;
@@ -84,7 +85,7 @@ impl Link {
         let writes = traces.as_ref().filter(|_| creation_times.is_none() || creation_times != history.creation_times);
         let newest = history.ahead.take().unwrap_or_else(|| self.base.clone());
         let found = ancestor::find(&history.versions, &newest, &files, writes).clone();
-        let mistake = mistakes::find(&found.files, &files, writes).filter(|_| !is_forced);
+        let mistake = mistakes::find(&found.files, &files).filter(|_| !is_forced);
         if let Some(tracked) = &tracked {
             history.add_staged(tracked, &newest, &files, traces.as_ref());
         }
@@ -181,7 +182,7 @@ impl History {
             return self.add_earlier(staged);
         }
         let found = ancestor::find(&self.versions, exchanged, &staged, traces);
-        if mistakes::find(&found.files, &staged, traces).is_none() {
+        if mistakes::find(&found.files, &staged).is_none() {
             self.add(Version::new(staged, found.base(), found.pulls, found.proposal));
         }
     }

@@ -109,7 +109,7 @@ impl<'a> Finder<'a> {
         for found in suspects.into_iter().filter(|found| is_tracked || !found.paths.is_empty()) {
             let old = found.paths.get(found.part).map_or("", String::as_str);
             let shares_name = names.contains(old);
-            let own = [vec![text.to_owned()], if shares_name { self.trail.texts(path) } else { Vec::new() }].concat();
+            let own = [vec![text.to_owned()], if shares_name { self.trail.texts(&[path.into()]).concat() } else { Vec::new() }].concat();
             let evidence = Evidence {
                 likeness: Likeness::best(&own, self.texts(found.number).await?, found.paths.len() > 1),
                 shares_name,

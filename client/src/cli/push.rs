@@ -19,7 +19,7 @@ use super::{conflicts, markers};
 use crate::api::answers::{Design, ProposalRef};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
-use crate::name::{Name, slug};
+use crate::name::{Name, Part, slug};
 use crate::{Error, Result};
 
 mod changes;
@@ -37,7 +37,7 @@ pub struct Push {
     /// Make these files the text of a design, such as `D-12`. An accepted design gets a new proposal
     #[arg(long, value_name = "DESIGN", conflicts_with = "team")]
     design: Option<Name>,
-    /// Create a design, even if these files look like those of another, or have the path of a restricted one
+    /// Create a design, even if these files look like those of another, have replaced them, or have the path of a restricted one
     #[arg(long, conflicts_with = "design")]
     new: bool,
     /// The title of the draft or the proposal. By default the first heading, or the design's title
@@ -60,7 +60,9 @@ pub async fn run(connection: &Connection, push: Push) -> Result<Output> {
     let (last, known) = (known.as_ref().and_then(|link| link.proposal), known.map(|link| Link { files: files.clone(), ..link }));
     let is_other = |name: &Name, link: &Link| name.design != link.design || name.team.as_ref().is_some_and(|team| *team != link.team);
     let (api, link) = match (&push.design, known) {
-        (Some(name), known) if known.as_ref().is_none_or(|link| is_other(name, link)) => adopt(connection, &checkout, name, files).await?,
+        (Some(name), known) if known.as_ref().is_none_or(|link| is_other(name, link)) => {
+            adopt(connection, &checkout, name, files, push.force).await?
+        }
         (_, Some(link)) => (link.connect(connection)?, link),
         (_, None) => return create(connection, &mut checkout, &push, files).await,
     };
@@ -198,18 +200,31 @@ async fn require_restricted(api: &Api, link: &Link, outcome: &str) -> Result<()>
 }
 
 /// Links files to a design, as if they had been pulled from it and changed since.
-async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files: Vec<LinkedFile>) -> Result<(Api, Link)> {
+async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files: Vec<LinkedFile>, is_forced: bool) -> Result<(Api, Link)> {
     if name.part.is_some() {
         return Err(Error::usage(format!("--design takes a design. To work on {name}, run “quorum pull FILE --from {name}”.")));
     }
     let api = connection.open(None, name.team.as_deref())?;
-    let place = api.place(name).await?;
-    let mut link = Link::new(&api, files, place, None, String::new());
-    match api.accepted_text(&link.place()).await {
-        Err(error) if error.code == "not-accepted-yet" => link.resume(&checkout.root, &identity::load_texts(&api, &link.place()).await?)?,
-        accepted => link.base = accepted?,
+    let mut link = Link::new(&api, files, api.place(name).await?, None, String::new());
+    let place = link.place();
+    match api.accepted_text(&place).await {
+        Err(error) if error.code == "not-accepted-yet" => link.resume(&checkout.root, &identity::load_texts(&api, &place).await?)?,
+        accepted => {
+            link.base = accepted?;
+            if !is_forced {
+                link.adopt(&checkout.root, &identity::load_texts(&api, &place).await?, &earlier_versions(&api, &place).await?)?;
+            }
+        }
     }
     Ok((api, link))
+}
+
+async fn earlier_versions(api: &Api, place: &DesignRef) -> Result<Vec<String>> {
+    let mut texts = Vec::new();
+    for version in 1..api.get::<Design>(&place.path()).await?.version {
+        texts.push(api.find_text(place, Some(Part::Version(version))).await?.0);
+    }
+    Ok(texts)
 }
 
 /// The title is part of a push's key.

@@ -32,9 +32,20 @@ pub async fn run(connection: &Connection, Unlink { file }: Unlink) -> Result<Out
         let (name, api) = (name.ok_or_else(|| Error::usage(format!("{} has no design.", file.display())))?, connection.open(None, None)?);
         Link::new(&api, vec![LinkedFile::new(checkout.relative(&file)?)], api.place(&name).await?, None, String::new())
     };
+    let names = part(connection, &mut checkout, &link).await?;
+    let text =
+        format!("D-{} no longer has {}. Neither was changed, and a push from here now makes a new design.", link.design, names.join(", "));
+    Ok(Output::new(
+        text + " Other checkouts that have pushed or pulled it keep their link.",
+        json!({ "design": link.design, "files": names }),
+    ))
+}
+
+/// Makes the server and the checkout forget a link. Returns the names of its files.
+pub async fn part(connection: &Connection, checkout: &mut Checkout, link: &Link) -> Result<Vec<String>> {
     // An earlier name would lead back to the design.
-    let site = Site::of(&checkout);
-    let names = site.names(&link);
+    let site = Site::of(checkout);
+    let names = site.names(link);
     let history = site.history(&names[0], names.iter().cloned().collect())?;
     let trail = site.trail(&history)?;
     let paths: BTreeSet<String> = names.iter().flat_map(|name| trail.names(name)).collect();
@@ -53,11 +64,6 @@ pub async fn run(connection: &Connection, Unlink { file }: Unlink) -> Result<Out
         }
         _ => {}
     }
-    checkout.unlink(&link)?;
-    let text =
-        format!("D-{} no longer has {}. Neither was changed, and a push from here now makes a new design.", link.design, names.join(", "));
-    Ok(Output::new(
-        text + " Other checkouts that have pushed or pulled it keep their link.",
-        json!({ "design": link.design, "files": names }),
-    ))
+    checkout.unlink(link)?;
+    Ok(names)
 }

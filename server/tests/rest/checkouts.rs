@@ -10,6 +10,7 @@ use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
 mod clones;
+mod copies;
 mod histories;
 mod older;
 mod refusals;
@@ -17,6 +18,12 @@ mod refusals;
 const FILE: &str = "plan.md";
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n\nReports are made at night.\n";
 const SECTION: &str = "\n## Risks\n\nA full disk stops all payments until somebody notices.\n";
+
+/// Returns a text as it is, with CRLF, and with a byte order mark too.
+fn forms(text: &str) -> [String; 3] {
+    let windows = text.replace('\n', "\r\n");
+    [text.into(), windows.clone(), format!("\u{feff}{windows}")]
+}
 
 /// A checkout whose files are committed on the branches `main` and `old`, and pushed as one design.
 struct Checkout<'a> {
@@ -86,6 +93,19 @@ impl<'a> Checkout<'a> {
 
     async fn live(&self) -> String {
         self.world.text(&self.proposal).await
+    }
+
+    /// Makes a text the next version of the accepted design.
+    async fn amend(&self, design: u64, text: &str) {
+        let proposal = self.world.propose(design.try_into().unwrap()).await;
+        self.world.write(&proposal, text).await;
+        self.world.approve_and_merge(&proposal).await;
+    }
+
+    /// Runs a push that must succeed, and returns the text of its proposal.
+    async fn proposed(&self, command: &str) -> String {
+        let pushed = self.quorum(command).await;
+        self.world.text(pushed["proposal"]["id"].as_str().unwrap_or_else(|| panic!("{pushed}"))).await
     }
 
     /// Changes the text as a colleague does in a browser.

@@ -132,17 +132,17 @@ impl History {
         self.changes(path).map(|(index, _)| &self.commits[*index]).collect()
     }
 
-    /// Returns the same, each with the file's name at that time.
-    pub fn named_commits(&self, path: &str) -> Vec<(&Commit, &str)> {
-        self.changes(path).map(|(index, name)| (&self.commits[*index], name.as_str())).collect()
+    /// Returns the commits that changed any of these files, oldest first, each with the files' names at that time.
+    pub fn of_files(&self, paths: &[&str]) -> Vec<(&Commit, Vec<Option<&str>>)> {
+        let indexes: BTreeSet<usize> = paths.iter().flat_map(|path| self.changes(path)).map(|(index, _)| *index).collect();
+        let name_at =
+            |path: &str, index: usize| self.changes(path).take_while(|(at, _)| *at <= index).last().map(|(_, name)| name.as_str());
+        indexes.into_iter().map(|index| (&self.commits[index], paths.iter().map(|path| name_at(path, index)).collect())).collect()
     }
 
     /// Returns the commits that changed a text or its pictures, oldest first, each with the text's name at that time.
     pub fn of(&self, row: &Row) -> Vec<(&Commit, &str)> {
-        let own: Vec<&(usize, String)> = self.changes(&row.path).collect();
-        let pictures = row.pictures.values().flat_map(|picture| self.changes(&picture.path));
-        let indexes: BTreeSet<usize> = own.iter().copied().chain(pictures).map(|(index, _)| *index).collect();
-        let name_at = |index: usize| own.iter().copied().rfind(|(at, _)| *at <= index).map(|(_, name)| name.as_str());
-        indexes.into_iter().filter_map(|index| Some((&self.commits[index], name_at(index)?))).collect()
+        let paths: Vec<&str> = [row.path.as_str()].into_iter().chain(row.pictures.values().map(|picture| picture.path.as_str())).collect();
+        self.of_files(&paths).into_iter().filter_map(|(commit, names)| Some((commit, names[0]?))).collect()
     }
 }

@@ -19,14 +19,14 @@ pub fn find<'a>(versions: &'a [Version], exchanged: &str, files: &JoinedText, tr
     if versions[last].files.text == files.text {
         return &versions[last];
     }
-    let search = Search { versions, wordings: versions.iter().map(|version| Wording::of(&version.files)).collect() };
+    let search = Search::new(versions);
     let file = Candidate::of(files);
     // An author who rewrites or empties a pulled section keeps nothing of it but the heading.
     let has_heading = |old: usize, new: usize| traces.is_none() && has_new_heading(&files.text, &versions[old], &versions[new]);
     let is_ancestor = |new: &usize| (0..*new).rev().all(|old| !search.lacks_change(&file, old, *new) || has_heading(old, *new));
     let newest = (1..=last).rev().find(is_ancestor).unwrap_or(0);
     let was_here = |traces: &Traces<'_>| {
-        traces.replaced.is_none() && traces.committed().any(|text| search.lacks_change(&Candidate::of(&text), last, newest))
+        traces.replaced.is_none() && traces.committed().iter().any(|text| search.lacks_change(&Candidate::of(text), last, newest))
     };
     // If neither git nor a pull has written the files, their author has undone the edits by hand.
     let is_undo = newest < last && versions[newest].pulls == versions[last].pulls && traces.is_none_or(was_here);
@@ -35,6 +35,13 @@ pub fn find<'a>(versions: &'a [Version], exchanged: &str, files: &JoinedText, tr
         Some(traces) => &versions[search.least_loss(&file.wording, &Wording::of(&JoinedText::whole(exchanged)), newest, traces)],
         None => &versions[newest],
     }
+}
+
+/// Returns whether `file` lacks any of what changed from `old` to `new`.
+pub fn is_behind(file: &str, old: &str, new: &str) -> bool {
+    let versions = [old, new].map(|text| Version::earlier(JoinedText::whole(text)));
+    // A merge brings nothing where both changed one sentence, so there the phrases tell.
+    render::merge_texts(old, file, new).text != file || Search::new(&versions).lacks_change(&Candidate::of(&JoinedText::whole(file)), 0, 1)
 }
 
 struct Search<'a> {
@@ -54,7 +61,11 @@ impl<'a> Candidate<'a> {
     }
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    fn new(versions: &'a [Version]) -> Self {
+        Self { versions, wordings: versions.iter().map(|version| Wording::of(&version.files)).collect() }
+    }
+
     /// Returns whether `file` looks like the version `old`, and has no trace of what changed from there to `new`.
     fn lacks_change(&self, file: &Candidate<'_>, old: usize, new: usize) -> bool {
         let (before, after) = (&self.wordings[old], &self.wordings[new]);

@@ -8,9 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::cli::archives::git::Git;
 use crate::cli::files::{JoinedText, LinkedFile};
-
-/// An undo follows its edit closely, and each commit costs a run of git.
-const RECENT_COMMITS: &str = "--max-count=10";
+use crate::cli::identity::site::Site;
 
 /// Git's state at one moment.
 #[derive(Clone, Serialize, Deserialize)]
@@ -116,9 +114,8 @@ impl Traces<'_> {
     }
 
     /// Returns the files' latest texts in the checked-out history.
-    pub fn committed(&self) -> impl Iterator<Item = JoinedText> {
-        let commits = lines(&self.tracked.git, &["rev-list", RECENT_COMMITS, "HEAD"], self.tracked.files).unwrap_or_default();
-        commits.into_iter().filter_map(|commit| self.tracked.text(&commit))
+    pub fn committed(&self) -> Vec<JoinedText> {
+        Site::at(&self.tracked.git.root).committed(self.tracked.files).unwrap_or_default()
     }
 }
 

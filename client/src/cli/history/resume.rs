@@ -25,17 +25,17 @@ impl Link {
             known.proposal.is_none() || accepted.is_none_or(|accepted| has_changes(&accepted.text, &known.text, &files.text))
         };
         let known: Vec<ExchangedText> = known.iter().filter(is_own).cloned().collect();
-        // `sync` gives uploaded pictures relative addresses, which is no change.
-        let is_written = export::as_stored(&files.text, |_| true) != files.text;
-        let as_here = |text: &str| if is_written { export::as_file("", text, &PictureMap::new()).0 } else { text.to_owned() };
-        let texts: Vec<String> = known.iter().map(|known| as_here(&known.text)).collect();
+        let texts = as_written(known.iter().map(|known| &known.text), &files);
         // What the files lack of the staged text, their author has deleted.
         let staged = Tracked::open(root, &self.files).and_then(|tracked| tracked.staged());
         let (mut own, mut found) = (Vec::new(), 0);
         let working = Wording::of(&files);
         for files in staged.into_iter().chain([files.clone()]) {
-            found = found.max(find_base(&texts, &files, &working));
-            own.extend(mistakes::find(&JoinedText::whole(&texts[found]), &files, None).is_none().then_some((files, found)));
+            let base = found.max(find_base(&texts, &files, &working));
+            if mistakes::find(&JoinedText::whole(&texts[base]), &files).is_none() {
+                found = base;
+                own.push((files, base));
+            }
         }
         let proposal = known[found].proposal;
         let earlier = (0..=found).filter(|index| known[*index].proposal.is_none() || known[*index].proposal == proposal);
@@ -54,6 +54,12 @@ impl Link {
         pictures::recognise(self, root, &files, &known);
         Ok(())
     }
+}
+
+/// Returns the server's texts in the form of `files`, because `sync` gives uploaded pictures relative addresses, which is no change.
+pub fn as_written<'a>(texts: impl IntoIterator<Item = &'a String>, files: &JoinedText) -> Vec<String> {
+    let is_written = export::as_stored(&files.text, |_| true) != files.text;
+    texts.into_iter().map(|text| if is_written { export::as_file("", text, &PictureMap::new()).0 } else { text.clone() }).collect()
 }
 
 /// Returns the index of the text that `files` descend from. A text whose new words only the `working` files have came later.

@@ -49,3 +49,9 @@ pub fn passages(parts: &[Vec<Phrase>], is_known: impl Fn(Phrase) -> bool) -> Vec
 pub fn is_related(old: &str, new: &str) -> bool {
     Wording::of(&JoinedText::whole(new)).keeps(&phrases(old))
 }
+
+/// Returns whether most of `part` is taken from `whole`.
+pub fn is_excerpt(part: &str, whole: &str) -> bool {
+    let own = phrases(part);
+    Wording::of(&JoinedText::whole(whole)).count(&own) * 3 > own.len() * 2
+}

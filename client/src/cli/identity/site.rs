@@ -12,6 +12,7 @@ use crate::api::Api;
 use crate::cli::archives::git::Git;
 use crate::cli::archives::history::History;
 use crate::cli::checkout::{Checkout, Link};
+use crate::cli::files::{JoinedText, LinkedFile};
 use crate::io::warn;
 
 pub struct Site {
@@ -22,11 +23,15 @@ pub struct Site {
 
 impl Site {
     pub fn of(checkout: &Checkout) -> Self {
-        let git = Git::find(&checkout.root).unwrap_or_else(|error| {
+        Self::at(&checkout.root)
+    }
+
+    pub fn at(root: &Path) -> Self {
+        let git = Git::find(root).unwrap_or_else(|error| {
             warn(&format!("Renames are not followed. {error}"));
             None
         });
-        Self { git, root: checkout.root.clone() }
+        Self { git, root: root.into() }
     }
 
     fn top(&self) -> &Path {
@@ -59,6 +64,14 @@ impl Site {
         let Some(git) = self.git.as_ref().filter(|git| git.head().is_some()) else { return Ok(History::default()) };
         others.extend(self.trail(&History::default())?.committed_path(name).map(str::to_owned));
         History::read_paths(git, name, others)
+    }
+
+    /// Returns the files' latest committed texts, and then their first.
+    pub fn committed(&self, files: &[LinkedFile]) -> Result<Vec<JoinedText>> {
+        let names: Vec<String> = files.iter().map(|file| self.name(&file.path)).collect();
+        let history = self.history(&names[0], names.iter().cloned().collect())?;
+        let texts = self.trail(&history)?.texts(&names);
+        Ok(texts.iter().map(|parts| JoinedText::join(files.iter().zip(parts.iter().map(String::as_str)))).collect())
     }
 
     pub fn trail<'a>(&'a self, history: &'a History) -> Result<Trail<'a>> {

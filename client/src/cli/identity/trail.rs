@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use archive::decode;
+use model::source;
 
 use crate::Result;
 use crate::cli::archives::git::Git;
@@ -61,10 +62,13 @@ impl<'a> Trail<'a> {
         self.committed_path(path).into_iter().flat_map(|committed| self.history.paths(committed)).chain([path.to_owned()]).collect()
     }
 
-    /// Returns a file's latest committed texts, and then its first.
-    pub fn texts(&self, path: &str) -> Vec<String> {
-        let commits = self.committed_path(path).map(|path| self.history.named_commits(path)).unwrap_or_default();
+    /// Returns the texts of some files at their latest commits, and then at their first. A file that a commit lacks is empty.
+    pub fn texts(&self, paths: &[String]) -> Vec<Vec<String>> {
+        let paths: Vec<&str> = paths.iter().map(|path| self.committed_path(path).unwrap_or_default()).collect();
+        let commits = self.history.of_files(&paths);
+        let read = |id: &str, name: Option<&str>| Some(source::parse(decode::text(&self.git?.show(id, name?)?).0.as_bytes()).ok()?.text);
         let chosen = commits.iter().skip(1).rev().take(RECENT_TEXTS).chain(commits.first());
-        chosen.filter_map(|(commit, name)| Some(decode::text(&self.git?.show(&commit.id, name)?).0)).collect()
+        let texts = chosen.map(|(commit, names)| names.iter().map(|name| read(&commit.id, *name).unwrap_or_default()).collect::<Vec<_>>());
+        texts.filter(|parts| parts.iter().any(|text| !text.is_empty())).collect()
     }
 }

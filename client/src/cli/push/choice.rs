@@ -3,10 +3,12 @@
 use std::path::PathBuf;
 
 use super::Push;
+use crate::api::answers::Design;
 use crate::cli::checkout::{Checkout, Link};
 use crate::cli::connection::Connection;
 use crate::cli::files::LinkedFile;
-use crate::cli::identity;
+use crate::cli::{identity, unlink};
+use crate::io::warn;
 use crate::{Error, Result};
 
 /// Some of a design's files stand for all. A file leaves the design only once it is deleted.
@@ -43,17 +45,26 @@ pub async fn find_link(connection: &Connection, checkout: &mut Checkout, push: &
         }
     }
     let links: Vec<Link> = push.files.iter().filter_map(|file| checkout.find(file).transpose()).collect::<Result<_>>()?;
-    if let Some(link) = links.first().filter(|_| push.new) {
-        return Err(Error::usage(format!(
-            "{0} is the file of D-{1}. Run “quorum unlink {0}” first.",
-            link.files[0].path.display(),
-            link.design
-        )));
+    if let Some(pair) = links.windows(2).find(|pair| pair[0].files[0].path != pair[1].files[0].path) {
+        return Err(Error::usage(format!("These files belong to {} and to {}. Push each by itself.", pair[0].name(), pair[1].name())));
     }
-    match links.windows(2).find(|pair| pair[0].files[0].path != pair[1].files[0].path) {
-        Some(pair) => {
-            Err(Error::usage(format!("These files belong to {} and to {}. Push each by itself.", pair[0].name(), pair[1].name())))
-        }
-        None => Ok(links.into_iter().next()),
+    match links.into_iter().next() {
+        Some(link) if push.new => leave_design(connection, checkout, link, push).await.map(|()| None),
+        link => Ok(link),
     }
+}
+
+/// Only files that hold another document leave, so that repeating `--new` creates nothing twice.
+async fn leave_design(connection: &Connection, checkout: &mut Checkout, mut link: Link, push: &Push) -> Result<()> {
+    let is_other = matches!(link.trace(&checkout.root, false), Ok((_, Some(mistake))) if mistake.code == "unrelated");
+    let (file, design) = (link.files[0].path.display(), link.design);
+    // A rewrite of a restricted design must not reach the whole team before `unlink` has warned of that.
+    let api = link.connect(connection)?;
+    let is_open = api.get::<Design>(&link.place().path()).await.is_ok_and(|design| !design.restricted);
+    if !(is_other && (is_open || push.start.restricted)) {
+        return Err(Error::usage(format!("{file} is the file of D-{design}. Run “quorum unlink {file}” first.")));
+    }
+    let names = unlink::part(connection, checkout, &link).await?;
+    warn(&format!("D-{design} keeps its text, and no longer has {}.", names.join(", ")));
+    Ok(())
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use sqlx::PgPool;
 use testkit::random::cases;
 
-use super::Checkout;
+use super::{Checkout, FILE, forms};
 use crate::rest::fixture::World;
 
 const STEPS: usize = 60;
@@ -68,9 +68,12 @@ async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool
         let checkout = Checkout { file: file.clone(), ..Checkout::new(&world, &[(&file, &text)]).await };
         let mut history = History { checkout, writer, buffer: None, seen: words(&text), log: format!("seed {seed}") };
         history.add_other_files().await;
-        for _ in 0..STEPS {
+        for round in 0..STEPS {
             let step = CHOICES.choose_weighted(&mut history.writer.random, |choice| choice.1).unwrap().0;
             history.take(step).await;
+            if matches!(step, Step::Push | Step::Pull) {
+                history.overwrite(round).await;
+            }
         }
         history.finish().await;
         let number = history.checkout.designs().await[0]["number"].as_i64().unwrap().try_into().unwrap();
@@ -79,6 +82,36 @@ async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool
         history.checkout.git("commit -am Last");
         history.checkout.laptop.run(0, &["sync", &history.folder()]).await;
         assert!(history.checkout.designs().await.is_empty(), "a deleted design came back\n{}", history.log);
+    }
+}
+
+#[testkit::test(slow)]
+async fn no_words_vanish_from_a_checkout_of_an_old_copy(db: PgPool) {
+    let (count, first) = cases("QUORUM_CHECKOUTS", 3);
+    let world = World::new(db).await;
+    for seed in first..first + count {
+        let mut writer = Writer { random: StdRng::seed_from_u64(seed), written: Vec::new(), deleted: BTreeSet::new() };
+        let mut versions = vec![format!("# Plan {seed}\n\n{}\n", [(); 6].map(|()| writer.paragraph()).join("\n\n"))];
+        let (mut checkout, design) = (Checkout::new(&world, &[(FILE, &versions[0])]).await, seed - first + 1);
+        world.approve_and_merge(&checkout.proposal).await;
+        for last in 0..2 {
+            versions.push(writer.edit(&versions[last]));
+            checkout.amend(design, &versions[last + 1]).await;
+        }
+        let push = format!("push --design D-{design}");
+        for (index, version) in versions.iter().enumerate() {
+            let (is_committed, form) = (writer.random.random_bool(0.5), writer.random.random_range(0..3_usize));
+            let edit = |text: &str| text.replacen("# Plan", &format!("# Copy {index} of plan"), 1);
+            checkout.file = format!("copy{index}.md");
+            checkout.laptop.write(&checkout.file, &forms(version)[form]);
+            assert!(!is_committed || (checkout.git("add --all") && checkout.git("commit -m Copy")));
+            checkout.laptop.write(&checkout.file, &forms(&edit(version))[form]);
+            if is_committed || *version == versions[2] {
+                assert_eq!(checkout.proposed(&push).await, edit(&versions[2]), "seed {seed}, copy {index}");
+            } else {
+                assert_eq!(checkout.quorum(&push).await["error"]["code"], "older-copy", "seed {seed}, copy {index}");
+            }
+        }
     }
 }
 
@@ -220,6 +253,18 @@ impl History<'_> {
         if now != file {
             self.buffer = matches!(step, Step::Pull).then_some(file);
         }
+    }
+
+    /// An agent writes another plan into the file. Its push must stop, and then the file is put back.
+    async fn overwrite(&mut self, round: usize) {
+        let (checkout, other) = (&self.checkout, format!("# Plan\n\nTask {round} is to rebuild the search on Sundays.\n"));
+        let (file, live) = (checkout.laptop.read(&checkout.file), checkout.live().await);
+        checkout.laptop.write(&checkout.file, &forms(&other)[round % 3]);
+        let answer = checkout.quorum("push").await;
+        self.log = format!("{}\nOverwrite: {answer}", self.log);
+        assert!(answer["error"]["detail"].as_str().is_some_and(|detail| detail.contains("--new")), "{}", self.log);
+        assert_eq!(checkout.live().await, live, "{}", self.log);
+        checkout.laptop.write(&checkout.file, file);
     }
 
     /// Runs a command, and checks that neither side lost a word and that the other side got each new one.

@@ -4,7 +4,7 @@ use model::role::Role;
 use model::token::Scope;
 use sqlx::PgPool;
 
-use super::{Checkout, FILE, SECTION, TEXT};
+use super::{Checkout, FILE, SECTION, TEXT, forms};
 use crate::common::picture;
 use crate::rest::fixture::{ApiClient, World};
 use crate::rest::laptop::Laptop;
@@ -28,8 +28,9 @@ async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
         checkout.laptop.run(2, &["pull", FILE]).await;
         checkout.write_live(|_| live).await;
         checkout.laptop.push(&[FILE, "--force"]).await;
-        // Another title alone, or another text alone, is an ordinary change.
-        for text in [OTHER.replace("Search", "Ledger"), TEXT.into()] {
+        // Another title, a much longer text and a much shorter one are ordinary changes.
+        let renamed = OTHER.replace("Search", "Ledger");
+        for text in [renamed.clone(), renamed.clone() + &SECTION.repeat(9), renamed] {
             checkout.laptop.write(FILE, &text);
             checkout.laptop.push(&[FILE]).await;
             assert!(checkout.live().await.ends_with(&text));
@@ -44,6 +45,26 @@ async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
     checkout.laptop.write(FILE, OTHER.replace("Search", "Ledger"));
     assert!(["add plan.md", "commit -m Other", "switch main", "switch other"].iter().all(|command| checkout.git(command)));
     assert_eq!(checkout.quorum("push").await["error"]["code"], "unrelated", "git brought it, so the same title proves nothing");
+}
+
+#[testkit::test(slow)]
+async fn another_text_under_the_same_heading_needs_new_or_force(db: PgPool) {
+    let (world, other) = (World::new(db).await, OTHER.replace("Search", "Ledger"));
+    for text in forms(&other) {
+        let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+        checkout.laptop.write(FILE, text);
+        let refusal = checkout.laptop.run(2, &["push", FILE]).await;
+        assert!(refusal.contains("--new") && refusal.contains("--force"), "{refusal}");
+        assert_eq!(checkout.proposed("push --new").await, other);
+        assert!(checkout.laptop.run(2, &["push", FILE, "--new"]).await.contains("unlink"), "it creates nothing twice");
+        assert_eq!(checkout.live().await, TEXT);
+    }
+    let laptop = Laptop::new(&world).await;
+    laptop.write("secret.md", TEXT);
+    let secret = laptop.push(&["secret.md", "--new", "--restricted"]).await;
+    laptop.write("secret.md", other);
+    assert!(laptop.run(2, &["push", "secret.md", "--new"]).await.contains("unlink"), "the whole team could read it");
+    assert_eq!(laptop.push(&["secret.md", "--force"]).await, secret);
 }
 
 #[testkit::test(slow)]
