@@ -5,12 +5,19 @@ use std::str::FromStr;
 
 use url::Url;
 
-/// Such as `payments/D-12`, `D-12@v3`, `D-12/P-4`, or the address of a page.
+/// Such as `payments/D-12`, `D-12@v3`, `D-12/P-4`, `PAY-6`, or the address of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
     pub team: Option<String>,
-    pub design: i32,
+    pub design: DesignName,
     pub part: Option<Part>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DesignName {
+    Number(i32),
+    /// Such as `PAY-6`, whose number only the server knows.
+    Other(String),
 }
 
 /// One of a design's texts.
@@ -34,7 +41,10 @@ impl fmt::Display for Name {
         if let Some(team) = &self.team {
             write!(f, "{team}/")?;
         }
-        write!(f, "D-{}", self.design)?;
+        match &self.design {
+            DesignName::Number(number) => write!(f, "D-{number}")?,
+            DesignName::Other(name) => f.write_str(name)?,
+        }
         match self.part {
             Some(Part::Version(version)) => write!(f, "@v{version}"),
             Some(Part::Proposal(proposal)) => write!(f, "/P-{proposal}"),
@@ -46,21 +56,24 @@ impl fmt::Display for Name {
 fn from_words(text: &str) -> Option<Name> {
     let (text, part) = match (text.rsplit_once('@'), text.rsplit_once('/')) {
         (Some((design, version)), _) => (design, Some(Part::Version(number(version, "v")?))),
-        (None, Some((design, last))) if last.starts_with(['P', 'p']) => (design, Some(Part::Proposal(number(last, "p-")?))),
+        (None, Some((design, last))) if last.to_ascii_lowercase().starts_with("p-") => (design, Some(Part::Proposal(number(last, "p-")?))),
         _ => (text, None),
     };
     let (team, design) = match text.split_once('/') {
         Some((team, design)) => (Some(slug(team)?), design),
         None => (None, text),
     };
-    Some(Name { team, design: number(design, "d-")?, part })
+    // With one letter, it is more likely a proposal or a version that lacks its design.
+    let is_other = model::references::name_key(design).is_some_and(|key| key.rfind('-') > Some(1));
+    let design = if is_other { DesignName::Other(design.into()) } else { DesignName::Number(number(design, "d-")?) };
+    Some(Name { team, design, part })
 }
 
 fn from_path(path: &str) -> Option<Name> {
     let parts: Vec<&str> = path.split('/').collect();
     let ["", "teams", team, "designs", design, rest @ ..] = &parts[..] else { return None };
     let part = if let ["proposals", proposal, ..] = rest { Some(Part::Proposal(number(proposal, "")?)) } else { None };
-    Some(Name { team: Some(slug(team)?), design: number(design, "")?, part })
+    Some(Name { team: Some(slug(team)?), design: DesignName::Number(number(design, "")?), part })
 }
 
 /// Only these characters, because a slug becomes a part of an address.
@@ -84,6 +97,8 @@ mod tests {
             ("pay-ments/12", "pay-ments/D-12"),
             ("d-12@V3", "D-12@v3"),
             ("D-12/P-4", "D-12/P-4"),
+            ("payments/PAY-0006", "payments/PAY-0006"),
+            ("pay6/p-4", "pay6/P-4"),
             ("payments/d-12/p-4", "payments/D-12/P-4"),
             ("https://quorum.example.org/teams/payments/designs/12", "payments/D-12"),
             ("https://quorum.example.org/teams/payments/designs/12/proposals/4/read?to=2#goals", "payments/D-12/P-4"),
@@ -95,7 +110,7 @@ mod tests {
     #[test]
     fn anything_else_is_refused() {
         for text in
-            ["payments", "/D-12", "a/b/D-12", "payments/D-0", "payments/D-", "pay?ments/D-1", "D-1@", "D-1/P-2@v1", "docs/ledger.md"]
+            ["P-4", "payments", "/D-12", "a/b/D-12", "payments/D-0", "payments/D-", "pay?ments/D-1", "D-1@", "D-1/P-2@v1", "docs/ledger.md"]
         {
             assert!(text.parse::<Name>().is_err(), "{text}");
         }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::answers::{Design, DesignGate, List, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
 use super::{Api, Start, query};
-use crate::name::{Name, Part};
+use crate::name::{DesignName, Name, Part};
 use crate::{Error, Result};
 
 /// A design in its team.
@@ -34,7 +34,23 @@ impl Api {
     }
 
     pub(crate) async fn place(&self, name: &Name) -> Result<DesignRef> {
-        Ok(DesignRef { team: self.team(name.team.as_deref()).await?, design: name.design })
+        let team = self.team(name.team.as_deref()).await?;
+        Ok(DesignRef { design: self.design_number(&team, &name.design).await?, team })
+    }
+
+    pub(crate) async fn design_number(&self, team: &str, design: &DesignName) -> Result<i32> {
+        let name = match design {
+            DesignName::Number(number) => return Ok(*number),
+            DesignName::Other(name) => name.as_str(),
+        };
+        let path = format!("/teams/{team}/archive/named?{}", query(&[("name", Some(name))]));
+        match self.get::<archive::NamedDesign>(&path).await {
+            Err(error) if error.status == Some(404) => Err(Error {
+                detail: format!("No design called “{name}” was found. Search for it, or use its number, as in D-12."),
+                ..error
+            }),
+            found => Ok(found?.number),
+        }
     }
 
     /// Without a text or a template, the design is blank.

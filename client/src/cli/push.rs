@@ -19,7 +19,7 @@ use super::{conflicts, markers};
 use crate::api::answers::{Design, ProposalRef};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
-use crate::name::{Name, Part, slug};
+use crate::name::{DesignName, Name, Part, slug};
 use crate::{Error, Result};
 
 mod changes;
@@ -53,12 +53,18 @@ pub struct Push {
     force: bool,
 }
 
-pub async fn run(connection: &Connection, push: Push) -> Result<Output> {
+pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
+    if let Some(name) = push.design.as_mut().filter(|name| matches!(name.design, DesignName::Other(_))) {
+        let place = connection.open(None, name.team.as_deref())?.place(name).await?;
+        (name.team, name.design) = (Some(place.team), DesignName::Number(place.design));
+    }
     let mut checkout = Checkout::around(&push.files[0])?;
     let known = find_link(connection, &mut checkout, &push).await?;
     let files = choose_files(&checkout, &push.files, known.as_ref())?;
     let (last, known) = (known.as_ref().and_then(|link| link.proposal), known.map(|link| Link { files: files.clone(), ..link }));
-    let is_other = |name: &Name, link: &Link| name.design != link.design || name.team.as_ref().is_some_and(|team| *team != link.team);
+    let is_other = |name: &Name, link: &Link| {
+        name.design != DesignName::Number(link.design) || name.team.as_ref().is_some_and(|team| *team != link.team)
+    };
     let (api, link) = match (&push.design, known) {
         (Some(name), known) if known.as_ref().is_none_or(|link| is_other(name, link)) => {
             adopt(connection, &checkout, name, files, push.force).await?

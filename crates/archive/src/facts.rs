@@ -8,17 +8,30 @@ use pulldown_cmark::{Event, LinkType, Parser, Tag};
 
 use crate::fields::Fields;
 use crate::markup::{is_blank, is_unset, plain};
+use crate::notices::SUPERSEDED_BY;
 use crate::{Facts, authors, dates, export, hash, names, notices, status};
 
 const DATES: [&str; 10] =
     ["date", "decision date", "decided", "creation date", "created", "start date", "date created", "created at", "last updated", "updated"];
-const AUTHORS: [&str; 8] = ["authors", "author", "written by", "created by", "owners", "owner", "deciders", "decision makers"];
+const AUTHORS: [&str; 10] = [
+    "authors",
+    "author",
+    "original authors",
+    "original author",
+    "written by",
+    "created by",
+    "owners",
+    "owner",
+    "deciders",
+    "decision makers",
+];
+/// The fields in which a text may give its own name.
+const NAMES: [&str; 7] = ["proposal", "id", "number", "name", "design", "rfc", "adr"];
 /// More links are not checked, and a longer status is cut.
 const MAX_LINKS: usize = 200;
 const MAX_STATUS_CHARS: usize = 200;
 /// One that disagrees is enough to make a state a guess.
 const MAX_CLUES: usize = 8;
-const SUPERSEDED_BY: [&str; 4] = ["superseded by", "superceded by", "replaced by", "obsoleted by"];
 /// A text that only says where it moved to is no longer than this.
 const MAX_POINTER_BYTES: usize = 400;
 
@@ -34,9 +47,10 @@ pub fn describe(path: &str, file: &str) -> Facts {
     }
     let mut facts = from_fields(&Fields::of_markdown(&text));
     if text.len() <= MAX_POINTER_BYTES
-        && ["moved to", "superseded by", "replaced by"].iter().any(|start| text.to_lowercase().starts_with(start))
+        && facts.status.is_none()
+        && let Some(words) = notices::pointer(&text)
     {
-        (facts.status, facts.successor) = (Some(quote(&text)), targets(&text).into_iter().next());
+        (facts.status, facts.successor) = (Some(quote(words)), targets(words).into_iter().next());
     }
     let has_pictures = text.contains("![") || text.contains("src");
     Facts {
@@ -58,7 +72,10 @@ pub fn describe(path: &str, file: &str) -> Facts {
 
 fn from_fields(fields: &Fields) -> Facts {
     let titles = [fields.get(&["title"]).map(plain), fields.heading.clone(), fields.get(&["feature name"]).map(plain)];
-    let in_title = titles[..2].iter().flatten().find_map(|title| names::in_title(title));
+    let mut labels = titles[..2].iter().flatten().filter_map(|title| names::in_title(title));
+    let in_title = labels.find_map(|(found, is_marked)| (is_marked && found.is_evident).then_some(found));
+    let own_name =
+        NAMES.iter().find_map(|key| names::in_title(&plain(fields.get(&[key])?)).filter(|(found, _)| found.rest.is_empty())?.0.name);
     let in_field =
         fields.number().map(|(series, number)| (number, (!series.is_empty()).then(|| format!("{}-{number}", series.to_uppercase()))));
     let (number, name) = in_field.or(in_title.map(|found| (found.number, found.name))).unzip();
@@ -66,7 +83,7 @@ fn from_fields(fields: &Fields) -> Facts {
     let in_titles = titles[..2].iter().flatten().filter_map(|title| notices::in_title(title));
     Facts {
         number: number.filter(|number| *number > 0),
-        name: name.flatten(),
+        name: name.flatten().or(own_name),
         notices: in_titles.chain(fields.notices.iter().map(|(words, _)| quote(words))).take(MAX_CLUES).collect(),
         date: date.and_then(dates::find),
         possible_dates: date.map(dates::readings).unwrap_or_default(),

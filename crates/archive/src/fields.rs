@@ -8,11 +8,13 @@ use crate::{notices, status};
 mod head;
 mod lines;
 mod outline;
+mod wrapped;
 
 /// The likeliest key comes first.
 const STATUSES: &str = "status|state|current status|current state|document status|decision status|proposal status|design status|\
                         adr status|rfc status|status of this document";
-const OTHER_KEYS: &str = "date|created|last updated|author|authors|owner|owners|deciders|superseded by|supersedes";
+const OTHER_KEYS: &str =
+    "date|created|last updated|author|authors|original author|original authors|owner|owners|deciders|superseded by|supersedes";
 /// The server keeps no higher number, and the plan would count on from it.
 const MAX_NUMBER: i32 = 999_999;
 
@@ -33,11 +35,16 @@ impl Fields {
     pub fn of_yaml(text: &str) -> Self {
         let mut fields = Self::default();
         fields.read_front_matter(&format!("---\n{}\n---\n", with_plain_spaces(text).trim_start_matches("---\n")));
+        // Without a title, `stage: build` is some program's setting.
+        if fields.get(&["title"]).is_none() {
+            fields.all.retain(|(key, value)| key != "stage" || status::read(value).state.is_some());
+            fields.in_front_matter = fields.all.len();
+        }
         fields
     }
 
     pub fn of_markdown(text: &str) -> Self {
-        let (mut fields, text) = (Self::default(), with_front_matter_first(&with_plain_spaces(text)));
+        let (mut fields, text) = (Self::default(), with_front_matter_first(&wrapped::join_successions(&with_plain_spaces(text))));
         let end = fields.read_front_matter(&text);
         fields.read_sections(&outline::sections(&text[end..]));
         if fields.get(&["draft"]).is_some_and(|value| status::is_among(&value.to_lowercase(), "true yes")) {
@@ -54,8 +61,8 @@ impl Fields {
     /// Returns every status, with those of the front matter first.
     pub fn statuses(&self) -> impl Iterator<Item = &str> {
         let (matter, body) = self.all.split_at(self.in_front_matter);
-        // A stage may also be a product's, such as "beta".
-        let stage = values(matter, "stage").filter(|stage| status::read(stage).state.is_some());
+        // A stage comes last, because beside a status it is a product's, such as "beta".
+        let stage = values(&self.all, "stage");
         [matter, body].into_iter().flat_map(|fields| STATUSES.split('|').flat_map(|key| values(fields, key))).chain(stage)
     }
 

@@ -28,6 +28,7 @@ pub mod web_file;
 pub use facts::describe;
 pub use plan::{find_pictures, is_template, link_files, plan, withhold_attachments};
 pub use successor::find_successor;
+pub use titles::CUT_TITLE;
 
 /// An archive with more files is refused.
 pub const MAX_ENTRIES: usize = 50_000;

@@ -21,7 +21,7 @@ pub struct Numbered<'a> {
     /// `ADR-Core`, as it is written.
     pub prefix: &'a str,
     /// Whether the name alone shows that its digits are a number.
-    is_evident: bool,
+    pub is_evident: bool,
 }
 
 /// Returns a file's name without its extension.
@@ -72,11 +72,31 @@ pub fn split(name: &str) -> Option<Numbered<'_>> {
     Some(Numbered { number: digits.parse().ok()?, name, rest, prefix, is_evident })
 }
 
-/// Returns the number that a title starts with. A bare one needs its punctuation, because "3 ways to cache" has none.
-pub fn in_title(title: &str) -> Option<Numbered<'_>> {
-    let title = title.trim_start_matches('[');
-    let found = numbered(title)?;
-    let head = &title[..title.len() - found.rest.len()];
-    let is_marked = head.trim_end().ends_with(['.', ':', '-', '–', '—', ')', ']']) || head.starts_with('0');
-    (is_marked || is_series(head)).then_some(found)
+/// Splits a title after a name or number that is a word of its own, unlike those in "64-bit" and "1:1".
+///
+/// Also returns whether punctuation or a leading zero marks it as a label, which "3 ways to cache" and "RFC 7807 errors" lack.
+pub fn in_title(title: &str) -> Option<(Numbered<'_>, bool)> {
+    let inner = title.strip_prefix('[').unwrap_or(title);
+    let is_capitals = |prefix: &str| prefix.len() > 1 && prefix.bytes().all(|byte| byte.is_ascii_uppercase());
+    let found = split(inner).filter(|found| found.is_evident || is_capitals(found.prefix))?;
+    let digits = inner.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+    let after = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    if inner.starts_with(['-', '_']) || (inner != title && !after.starts_with(']')) {
+        return None;
+    }
+    let is_padded = digits.starts_with('0') && digits.len() - after.len() > 1;
+    let joined = || after.strip_prefix(['-', '_', '.']).filter(|rest| is_padded && rest.starts_with(char::is_alphabetic));
+    let rest = without_separator(after).or_else(joined)?;
+    let is_marked = is_padded || rest != after.trim_start() || (rest.is_empty() && is_series(inner));
+    Some((Numbered { rest, ..found }, is_marked))
+}
+
+/// Takes what follows a label, and returns `None` if the label's word goes on. The signs of ".NET" and "--force" stay.
+pub fn without_separator(after: &str) -> Option<&str> {
+    let rest = after.trim_start_matches(['-', '.', ':', ')', ']', '–', '—', ' ']);
+    match &after[..after.len() - rest.len()] {
+        _ if rest.is_empty() => Some(rest),
+        ":" | "]" | "—" if rest.starts_with(char::is_alphabetic) => Some(rest),
+        signs => Some(&after[signs.rfind(' ')? + 1..]),
+    }
 }

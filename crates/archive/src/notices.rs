@@ -2,8 +2,10 @@
 
 use crate::ImportState::{Accepted, Implemented};
 use crate::markup::{is_blank, is_unset, plain};
+use crate::names;
 use crate::status::{self, is_among, is_label, phrase};
 
+pub const SUPERSEDED_BY: [&str; 4] = ["superseded by", "superceded by", "replaced by", "obsoleted by"];
 /// What a design calls itself.
 const KINDS: &str = "rfc rfd adr kep proposal design document doc decision record enhancement spec specification page";
 const AUXILIARIES: &str = "is was has been now a an still only just early currently previously later since considered officially";
@@ -43,6 +45,21 @@ pub fn in_name(stem: &str) -> Option<&str> {
     first.or(stem.rsplit_once('.').map(|(_, last)| last).filter(|last| is_label(last)))
 }
 
+/// Returns the words, from the verb on, in which a stub such as "This file was renamed to …" says where its text went.
+pub fn pointer(text: &str) -> Option<&str> {
+    let lower = text.to_ascii_lowercase();
+    let moves = ["moved", "renamed"].into_iter().flat_map(|verb| lower.match_indices(verb));
+    let mut of_itself = moves.map(|(at, _)| at).filter(|at| {
+        let (before, after) = (text[..*at].rsplit('\n').next().unwrap_or_default(), lower[*at..].trim_start_matches(char::is_alphabetic));
+        let is_own_word = |word: &str| [KINDS, AUXILIARIES, "this the it file note"].iter().any(|list| is_among(word, list));
+        let subject = names::in_title(before).map_or(before, |(found, _)| found.rest);
+        // "Renamed fields break clients" is about something else.
+        let next = after.trim_start_matches([' ', '\u{a0}']).split(|sign: char| !sign.is_alphabetic()).next().unwrap_or_default();
+        phrase(subject).split_whitespace().all(is_own_word) && (next.is_empty() || is_among(next, "to and"))
+    });
+    names_successor(text).then_some(text).or_else(|| Some(&text[of_itself.next()?..]))
+}
+
 /// Finds such as "DRAFT, do not share" and "Note: superseded by 12".
 fn leading_label(line: &str) -> Option<&str> {
     let note = line.split_once([':', ']']).filter(|(lead, _)| is_among(&phrase(lead), "note warning important caution update"));
@@ -59,7 +76,7 @@ fn leading_label(line: &str) -> Option<&str> {
 
 fn names_successor(words: &str) -> bool {
     let lower = words.trim_start_matches(|letter: char| !letter.is_alphabetic()).to_lowercase();
-    let replaced = ["superseded by", "superceded by", "replaced by", "obsoleted by"].iter().find_map(|start| lower.strip_prefix(start));
+    let replaced = SUPERSEDED_BY.iter().find_map(|start| lower.strip_prefix(start));
     // "N/A" may have been cut at its slash.
     replaced.is_some_and(|rest| !is_unset(rest) && rest != " n") || lower.split_once(" in favo").is_some_and(|(label, _)| is_label(label))
 }

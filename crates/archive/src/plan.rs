@@ -14,6 +14,7 @@ mod folders;
 mod known;
 mod linked;
 mod numbers;
+mod own_names;
 mod roles;
 mod series;
 mod states;
@@ -86,10 +87,12 @@ fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, le
     };
     let mut warnings = std::mem::take(&mut facts.warnings);
     let pictures = check_addresses(files, path, &facts, &mut warnings);
-    let ((number, name), verdict) = (series.number(stem, &facts), states::decide(path, stem, &facts));
+    let ((number, name), verdict) = (series.number(path, stem, &facts), states::decide(path, stem, &facts));
     if let Some(year) = series.in_name(stem).filter(|found| found.number > 0 && number.is_none() && action == Action::Create) {
         warnings.push(format!("{} was taken for a year, not for its number.", year.number));
     }
+    let title = titles::choose(&facts.titles, stem, number, name.as_deref(), lead);
+    warnings.extend(number.and_then(|number| titles::warn_of_other_number(&title, number)));
     let row = Row {
         path: path.clone(),
         action,
@@ -97,7 +100,7 @@ fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, le
         can_create: false,
         number: number.filter(|_| action == Action::Create),
         name,
-        title: titles::choose(&facts.titles, stem, number, lead),
+        title,
         state: verdict.state,
         status: facts.status.clone().unwrap_or_default(),
         status_word: verdict.word,

@@ -12,7 +12,7 @@ const WORDS: [(ImportState, &str, &str); 7] = [
     ),
     (Accepted, "accepted approved implementable", "active adopted agreed decided final merged published amended current living"),
     (Implemented, "implemented", "done complete completed shipped released deployed committed live"),
-    (Superseded, "superseded superceded replaced deprecated obsolete", "obsoleted outdated moved retired"),
+    (Superseded, "superseded superceded replaced deprecated obsolete", "obsoleted outdated moved renamed retired"),
     (Withdrawn, "withdrawn abandoned cancelled canceled reverted revoked", "closed dropped retracted discontinued"),
     (Rejected, "rejected declined", "refused denied"),
     (Deferred, "deferred postponed", "hold paused parked dormant stalled stagnant inactive"),
@@ -21,7 +21,7 @@ const WORDS: [(ImportState, &str, &str); 7] = [
 const UNDECIDED: [&str; 7] =
     ["active review", "active discussion", "final comment", "final review", "final draft", "last call", "work in progress"];
 /// Teams mean different things by these.
-const VAGUE: &str = "active open progress published current committed complete completed done live closed moved inactive";
+const VAGUE: &str = "active open progress published current committed complete completed done live closed moved renamed inactive";
 /// These say what a design does to another, and are one slip from a state.
 const RELATIONS: &str = "supersedes supercedes replaces obsoletes deprecates";
 const CONDITIONS: &str = "if once unless until when no false but";

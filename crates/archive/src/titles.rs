@@ -2,11 +2,14 @@
 
 use std::collections::HashMap;
 
+use model::references::name_key;
 use render::is_slug;
 
 use crate::status::{is_among, phrase};
 use crate::{markup, names};
 
+/// The start of the warning about a title that an earlier import shortened.
+pub const CUT_TITLE: &str = "Its title was cut to";
 const MAX_CHARS: usize = 200;
 /// Headings that every design has.
 const SECTIONS: &str = "summary|abstract|overview|introduction|context|background|motivation|status|problem|problem statement|goals|purpose|\
@@ -31,12 +34,19 @@ pub fn common_lead<'a>(headings: impl Iterator<Item = &'a str>) -> Option<String
     counts.into_iter().find(|(_, count)| *count >= 3 && count * 2 > all).map(|(lead, _)| lead.to_owned())
 }
 
-/// Takes a field's title, the first heading and a feature's name; the name of the file or folder without its extension; and the number.
-pub fn choose([field, heading, feature]: &[Option<String>; 3], file: &str, number: Option<i32>, lead: Option<&str>) -> String {
+/// Takes a field's title, the first heading and a feature's name; the name of the file or folder without its extension; and the design's
+/// number and name.
+pub fn choose(
+    [field, heading, feature]: &[Option<String>; 3],
+    file: &str,
+    number: Option<i32>,
+    name: Option<&str>,
+    lead: Option<&str>,
+) -> String {
     let rest = names::split(file).filter(|found| found.number == 0 || Some(found.number) == number).map_or(file, |found| found.rest);
     let [field, heading] = [field, heading].map(|title| {
         let title = title.as_deref()?;
-        clean(without_number(lead.and_then(|lead| title.strip_prefix(lead)).unwrap_or(title), number, rest))
+        clean(without_number(lead.and_then(|lead| title.strip_prefix(lead)).unwrap_or(title), number, name, rest))
     });
     let written = match field {
         Some(slug) if is_slug(&slug) => heading.or_else(|| if slug.contains(['-', '_']) { from_name(&slug) } else { Some(slug) }),
@@ -59,13 +69,29 @@ pub fn is_placeholder(title: &str) -> bool {
     ((asks || title.ends_with("TITLE")) && outside.all(is_filler)) || (title.contains("NNN") && phrase(&title).contains("title"))
 }
 
-/// `subject` is the file's name without its number.
-fn without_number<'a>(title: &'a str, number: Option<i32>, subject: &str) -> &'a str {
-    // "3 Ways to pay" keeps its digit in `003-3-ways-to-pay`.
-    let is_own = |found: &names::Numbered<'_>| Some(found.number) == number && !subject.contains(&found.number.to_string());
-    let is_year = |found: &names::Numbered<'_>| (1990..2100).contains(&found.number) && Some(found.number) != number;
-    let marked = names::in_title(title).filter(|found| !is_year(found));
-    marked.or_else(|| names::numbered(title).filter(is_own)).map_or(title, |found| found.rest)
+/// Removes only the design's own name or number, which is 0 if it has none. `subject` is the file's name without its number.
+fn without_number<'a>(title: &'a str, number: Option<i32>, name: Option<&str>, subject: &str) -> &'a str {
+    let is_own = |(found, is_marked): &(names::Numbered<'_>, bool)| match found.name.as_deref() {
+        _ if found.number != number.unwrap_or(0) => false,
+        _ if *is_marked && found.is_evident => true,
+        Some(written) => name_key(written) == name.and_then(name_key),
+        // "3 Ways to pay" keeps its digit in `003-3-ways-to-pay`.
+        None => number.is_some() && !subject.contains(&found.number.to_string()),
+    };
+    names::in_title(title).filter(is_own).map_or(title, |(found, _)| found.rest)
+}
+
+/// Only a person can tell whether such a number is the title's subject, or was copied from another file.
+pub fn warn_of_other_number(title: &str, own: i32) -> Option<String> {
+    let (found, _) = names::in_title(title).filter(|(found, is_marked)| *is_marked && found.is_evident && found.number != own)?;
+    Some(format!("Its title keeps the number {}, because the file's own is {own}.", found.number))
+}
+
+/// Returns a warning if a stored title lacks the digits or signs that its file's title starts with.
+pub fn warn_if_cut(stored: &str, whole: &str) -> Option<String> {
+    let lost = whole.strip_suffix(stored).filter(|lost| !lost.is_empty())?;
+    let is_cut = lost.contains(|letter: char| letter.is_ascii_digit()) || !lost.contains(char::is_alphabetic);
+    is_cut.then(|| format!("{CUT_TITLE} “{stored}”. The file says “{whole}”."))
 }
 
 /// Returns a title without its kind, or `None` if it is a section's heading or a template's.
@@ -77,7 +103,7 @@ fn clean(title: &str) -> Option<String> {
             || rest.trim_start().starts_with([':', '–', '—'])
             || rest.trim_start().starts_with("- ")
             || rest.eq_ignore_ascii_case(" template");
-        title = if is_apart { rest.trim_start_matches([':', '-', '–', '—', ' ']) } else { title };
+        title = if is_apart { names::without_separator(rest).unwrap_or(title) } else { title };
     }
     let lower = title.trim_end_matches(':').to_lowercase();
     // "KEP Template" is a template's, and "Mail template" is not.

@@ -2,7 +2,7 @@
 
 use api::designs::answers::DesignGate;
 use client::cli::gate::Gate;
-use client::name::Part;
+use client::name::{DesignName, Part};
 use serde_json::json;
 use service::Links;
 
@@ -18,12 +18,15 @@ pub async fn run(settings: &DatabaseConfig, gate: &Gate) -> Result<bool, CliErro
     }
     let name = gate.design()?;
     let team = name.team.as_deref().ok_or_else(|| ConfigError(format!("Name the team too: use the form payments/{name}.")))?;
+    let DesignName::Number(design) = name.design else {
+        return Err(ConfigError(format!("Give the design's number, as in {team}/D-12, or add --server to find {name}.")).into());
+    };
     let (version, proposal) = match name.part {
         Some(Part::Version(version)) => (Some(version), None),
         Some(Part::Proposal(proposal)) => (None, Some(proposal)),
         None => (None, None),
     };
     let service = database::service(settings, Links::default()).await?;
-    let clearance = service.clearance_by_slug(team, name.design, version, proposal).await?;
+    let clearance = service.clearance_by_slug(team, design, version, proposal).await?;
     Ok(gate.print(json!(DesignGate::from(clearance)))?)
 }

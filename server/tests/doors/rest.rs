@@ -146,6 +146,11 @@ fn archive_rows() -> Vec<Row> {
     vec![
         get("/teams/{slug}/archive", Read, "shows Kestrel cache", |ids| ids.slug.clone()),
         get("/teams/{slug}/archive/files", Read, "shows It forgets.", |ids| ids.slug.clone()),
+        Row::new("GET /api/v1/teams/{slug}/archive/named", Read, "shows number", |ids| TestRequest {
+            method: Method::GET,
+            path: format!("/api/v1/teams/{}/archive/named?name=D-3", ids.slug),
+            body: Body::None,
+        }),
         get("/proposals/{id}/pictures", Read, "shows pictures", |ids| ids.proposal.clone()),
         post("/teams/{slug}/archive/designs", Propose, "invalid path", |ids| (ids.slug.clone(), file("proposed"))),
         post("/teams/{slug}/archive/designs", Vouch, "invalid path", |ids| (ids.slug.clone(), file("accepted"))),

@@ -30,7 +30,11 @@ pub struct Export {
 }
 
 pub async fn run(connection: &Connection, Export { team, folder, design }: Export) -> Result<Output> {
-    let (api, design) = (connection.open(None, Some(&team))?, design.map(|name| name.design.to_string()));
+    let api = connection.open(None, Some(&team))?;
+    let design = match design {
+        Some(name) => Some(api.design_number(&team, &name.design).await?.to_string()),
+        None => None,
+    };
     if fs::read_dir(&folder).is_ok_and(|mut entries| entries.next().is_some()) {
         return Err(Error::usage(format!("{} is not empty. To keep a checkout up to date, use “quorum sync”.", folder.display())));
     }

@@ -125,7 +125,8 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
 
 /// Returns the table and its counts.
 fn report(rows: &[Row], corrections: &Corrections) -> (String, String) {
-    let table = [preview::table(rows), corrections.table(), attachments::table(rows), statuses::table(rows)].concat();
+    let table =
+        [preview::table(rows), corrections.table(), attachments::table(rows), preview::cut_titles(rows), statuses::table(rows)].concat();
     (table, [preview::summary(rows), attachments::summary(rows), corrections.summary()].concat())
 }
 

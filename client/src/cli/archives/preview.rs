@@ -1,10 +1,10 @@
 //! What an import would do: as a table, and corrected by a file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::fmt::Write;
 use std::path::Path;
 
-use archive::{Action, Author, ImportState, Row, decode};
+use archive::{Action, Author, CUT_TITLE, ImportState, Row, decode};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -71,6 +71,7 @@ pub fn correct(rows: &mut [Row], file: &Path) -> Result<BTreeMap<String, Correct
             row.date = correction.date.or(row.date.take());
             row.authors = correction.authors.unwrap_or_else(|| row.authors.clone());
         } else {
+            row.warnings.retain(|warning| correction.title.is_none() || !warning.starts_with(CUT_TITLE));
             others.insert(row.path.clone(), correction);
         }
     }
@@ -83,7 +84,8 @@ pub fn table(rows: &[Row]) -> String {
     let mut out = if shown.is_empty() { String::new() } else { format!("{:8}{:13}{:12}Title and file\n", "Number", "State", "Date") };
     for row in shown {
         let number = row.number.map(|number| format!("D-{number}")).unwrap_or_default();
-        let authors: Vec<&str> = row.authors.iter().map(|author| author.name.as_str()).collect();
+        let mut seen = HashSet::new();
+        let authors: Vec<&str> = row.authors.iter().map(|author| author.name.as_str()).filter(|name| seen.insert(*name)).collect();
         let by = if authors.is_empty() { String::new() } else { format!(", by {}", authors.join(", ")) };
         let _ = match row.action {
             Action::Create => {
@@ -97,9 +99,23 @@ pub fn table(rows: &[Row]) -> String {
             Action::Same | Action::Skip => writeln!(out, "{:8}{:<25}{}. {}", "", "left out", row.path, row.why),
         };
         let guess = row.guess.iter().filter(|_| row.action == Action::Create);
-        for warning in guess.chain(&row.warnings).filter(|_| row.action != Action::Skip) {
+        for warning in guess.chain(&row.warnings).filter(|warning| row.action != Action::Skip && !warning.starts_with(CUT_TITLE)) {
             let _ = writeln!(out, "{:33}! {warning}", "");
         }
+    }
+    out
+}
+
+/// Lists the designs whose titles an earlier import shortened, also if their files are unchanged.
+pub fn cut_titles(rows: &[Row]) -> String {
+    let mut out = String::new();
+    for row in rows {
+        if let Some((number, warning)) = row.number.zip(row.warnings.iter().find(|warning| warning.starts_with(CUT_TITLE))) {
+            let _ = writeln!(out, "D-{number:<6}{:<25}{}\n{:33}! {warning}", "title to correct", row.path, "");
+        }
+    }
+    if !out.is_empty() {
+        out.push_str("To correct a title, give it in --corrections FILE, or choose “Correct the import…” in the design's menu.\n");
     }
     out
 }

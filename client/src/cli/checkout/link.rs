@@ -10,7 +10,7 @@ use crate::api::{Api, DesignRef};
 use crate::cli::connection::Connection;
 use crate::cli::files::{JoinedText, LinkedFile};
 use crate::cli::history::History;
-use crate::name::{Name, Part};
+use crate::name::{DesignName, Name, Part};
 
 /// Files and their design.
 #[derive(Clone, Serialize, Deserialize)]
@@ -72,7 +72,11 @@ impl Link {
     }
 
     pub fn name(&self) -> Name {
-        Name { team: Some(self.team.clone()), design: self.design, part: self.proposal.map(|proposal| Part::Proposal(proposal.number)) }
+        Name {
+            team: Some(self.team.clone()),
+            design: DesignName::Number(self.design),
+            part: self.proposal.map(|proposal| Part::Proposal(proposal.number)),
+        }
     }
 
     pub fn is_in(&self, api: &Api, team: &str) -> bool {

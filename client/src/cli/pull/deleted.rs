@@ -7,7 +7,7 @@ use super::super::connection::Connection;
 use super::super::files::locate;
 use super::super::identity::site::Site;
 use super::super::identity::{load_inventory, names};
-use crate::name::Name;
+use crate::name::{DesignName, Name};
 use crate::{Result, io};
 
 /// Writes a link's missing files as the last exchange left them. Returns whether there were any.
@@ -31,5 +31,9 @@ pub async fn find_design(connection: &Connection, checkout: &Checkout, file: &Pa
         let names = || names(design, repository.as_deref());
         names().any(|paths| paths == path) && !names().flatten().any(|other| site.has(other))
     });
-    Ok(designs.pop().filter(|_| designs.is_empty()).map(|design| Name { team: Some(team), design: design.number, part: None }))
+    Ok(designs.pop().filter(|_| designs.is_empty()).map(|design| Name {
+        team: Some(team),
+        design: DesignName::Number(design.number),
+        part: None,
+    }))
 }

@@ -3,7 +3,7 @@
 use model::origin::FileTarget;
 use model::picture::PictureMap;
 
-pub use self::answers::{AcceptedFile, ExportedFile, ExportedFiles, Imported, Inventory, Source, StoredDesign, Updated};
+pub use self::answers::{AcceptedFile, ExportedFile, ExportedFiles, Imported, Inventory, NamedDesign, Source, StoredDesign, Updated};
 pub use self::attachments::{AttachFile, ExportedAttachment, LinkedFile, RemoveAttachment, StoredAttachment};
 pub use self::corrections::{CorrectImport, ImportedDesign, ImportedDesigns, ListImports};
 pub use self::identity::{
@@ -196,7 +196,17 @@ operations! {
     FindFile { team: String, path: String } -> FileTarget, rpc: "/rpc/archives/find", continue_as: true;
 
     /// Returns the number of the design with a name such as `KEP-3866` or `D-12`.
-    FindNamedDesign { team: String, name: String } -> i32, rpc: "/rpc/archives/named", continue_as: true;
+    #[derive(ToSchema)]
+    FindNamedDesign {
+        /// The team's slug
+        team: String,
+        /// Such as `KEP-3866`. Case, the hyphen and leading zeros do not matter.
+        name: String,
+    } -> i32, rpc: "/rpc/archives/named", continue_as: true, rest: {
+        route: Get("/teams/{slug}/archive/named"), id: "find_named_design", tag: "archives",
+        summary: "Find a design's number by the name that it had in its archive, or by the team's prefix.",
+        answer: Answer::json::<Self, NamedDesign>(200, "The design"),
+    };
 
     /// Sets the letters before the numbers of the team's designs. Empty means `D`. Role: admin.
     SetPrefix { team: String, prefix: String } -> (), rpc: "/rpc/archives/prefix";

@@ -1,5 +1,6 @@
 //! Which of a text's sections speak of the text itself, and which heading is its title.
 
+use super::lines::has_columns;
 use super::outline::Section;
 use super::{Fields, is_field, is_status};
 use crate::markup::{plain, without_marker};
@@ -46,7 +47,7 @@ impl Fields {
                     let is_nested = outer.is_some_and(|level| level < section.level);
                     if is_status(key) && (is_nested || room == 0) {
                         self.add_aside(&value);
-                    } else if room > 0 {
+                    } else if room > 0 && (is_status(key) || outer.is_none()) {
                         self.add(key, &value);
                     }
                 }
@@ -65,7 +66,8 @@ impl Fields {
         let heading = status::phrase(section.heading);
         if is_first || status::is_among(&heading, "decision outcome resolution update note") {
             let mut start = Self::default();
-            start.read_lines(&section.lines[..section.lines.len().min(OPENING_LINES)]);
+            let opening = section.lines.iter().take(OPENING_LINES).take_while(|line| !has_columns(line)).count();
+            start.read_lines(&section.lines[..opening]);
             self.asides.extend(start.statuses().chain(start.notices.iter().map(|(words, _)| words.as_str())).map(str::to_owned));
         }
     }

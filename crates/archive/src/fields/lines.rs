@@ -2,6 +2,7 @@
 
 use super::{Fields, is_field, is_status, normal};
 use crate::markup::without_marker;
+use crate::status::is_among;
 
 impl Fields {
     pub(super) fn read_line(&mut self, line: &str, after: &[&str]) {
@@ -16,9 +17,8 @@ impl Fields {
 
     fn read_row(&mut self, row: &str, after: &[&str]) {
         let keys = cells(row);
-        let are_columns = keys.iter().filter(|key| is_field(key)).count() > 1 || keys.iter().skip(1).any(|key| is_status(key));
         match after {
-            [rule, first, more @ ..] if is_rule(rule) && are_columns => {
+            [rule, first, more @ ..] if is_rule(rule) && has_columns(row) => {
                 let last = more.iter().take_while(|row| row.starts_with('|')).last().or(first.contains(".md)").then_some(first));
                 for (column, (key, value)) in keys.iter().zip(cells(first)).enumerate() {
                     match last {
@@ -32,6 +32,20 @@ impl Fields {
             _ => keys.chunks_exact(2).for_each(|pair| self.add(pair[0], pair[1])),
         }
     }
+}
+
+/// Returns whether a row is the head of a table that has its keys side by side.
+pub(super) fn has_columns(row: &str) -> bool {
+    let keys = cells(row);
+    keys.iter().filter(|key| is_field(key)).count() > 1 || keys.iter().skip(1).any(|key| is_status(key))
+}
+
+/// A table's first column says what its rows are about, so `Depends on | Status` has no field of this text.
+pub(super) fn starts_other_table(row: &str, next: &str) -> bool {
+    let is_own = |key: &str| {
+        is_field(key) || normal(key).split_whitespace().all(|word| is_among(word, "title team version revision id number rfc adr"))
+    };
+    is_rule(next) && has_columns(row) && !is_own(cells(row)[0])
 }
 
 /// Splits a line such as `**Date** 2020-01-02 · **Status** Draft` before each key.

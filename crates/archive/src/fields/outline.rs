@@ -1,5 +1,6 @@
 //! A text's headings, each with its lines. It reads line by line, since to a parser `Status: Draft` above a rule is a heading.
 
+use super::lines::starts_other_table;
 use crate::markup::without_marker;
 
 /// A longer line is prose.
@@ -10,7 +11,7 @@ pub struct Section<'a> {
     /// 0 for the lines before the first heading.
     pub level: usize,
     pub heading: &'a str,
-    /// Trimmed, and without empty ones, comments, code and the entries of a table of contents.
+    /// Trimmed, and without empty ones, comments, code, tables about other things and the entries of a table of contents.
     pub lines: Vec<&'a str>,
 }
 
@@ -21,6 +22,8 @@ pub fn sections(text: &str) -> Vec<Section<'_>> {
         let underlined = || lines.next_if(|next| underlines(next, line)).map(|next| (if next.starts_with('=') { 1 } else { 2 }, line));
         if let Some((level, heading)) = marked_heading(line).or_else(underlined) {
             all.push(std::mem::replace(&mut section, Section { level, heading, lines: Vec::new() }));
+        } else if lines.peek().is_some_and(|next| starts_other_table(line, next)) {
+            while lines.next_if(|row| row.contains('|')).is_some() {}
         } else if !line.is_empty() && !is_contents_entry(line) {
             section.lines.push(line);
         }

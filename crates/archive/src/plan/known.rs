@@ -6,7 +6,7 @@ use model::file_path::name;
 
 use super::Files;
 use crate::export::default_path;
-use crate::{Action, Facts, Inventory, Row, StoredDesign, hash};
+use crate::{Action, Facts, Inventory, Row, StoredDesign, hash, titles};
 
 /// Turns the rows of known files into changes, or into nothing.
 pub fn compare(rows: &mut [Row], facts: &[Facts], files: &Files<'_>, inventory: &Inventory) {
@@ -81,6 +81,7 @@ fn renamed_folder<'a>(new: &'a str, old: &'a str) -> Option<(&'a str, &'a str)> 
 fn recognise(row: &mut Row, facts: &Facts, design: &StoredDesign) {
     row.moved = design.source.as_ref().is_none_or(|source| source.path != row.path);
     row.action = if is_known(row, facts, design) { Action::Same } else { Action::Change };
+    row.warnings.extend(titles::warn_if_cut(&design.title, &row.title));
     (row.number, row.title, row.parent) = (Some(design.number), design.title.clone(), None);
     row.why.clear();
     // There is no text that the file could have been changed from.

@@ -15,7 +15,16 @@ pub fn assign(rows: &mut [Row], taken: &[i32]) {
     // Of several with one number, the main series keeps it: the one in the top folder, with the shortest name, or with the most designs.
     new.sort_by_cached_key(|row| {
         let own = series(row);
-        (row.path.matches('/').count(), own.matches('-').count(), Reverse(sizes[&own]), row.number, row.state == ImportState::Superseded)
+        // A stub only points to the real file.
+        let is_stub = matches!(&*row.status_word, "moved" | "renamed");
+        (
+            is_stub,
+            row.path.matches('/').count(),
+            own.matches('-').count(),
+            Reverse(sizes[&own]),
+            row.number,
+            row.state == ImportState::Superseded,
+        )
     });
     let mut used: HashSet<i32> = taken.iter().copied().collect();
     new.retain(|row| !row.number.is_some_and(|number| used.insert(number)));

@@ -36,9 +36,11 @@ pub fn assign<'a>(files: &Files<'a>, taken: &[i32]) -> (Vec<(&'a Entry, Role<'a>
     let folders = Folders::new(files);
     let mut roles: Vec<(&Entry, Role<'_>)> =
         files.all.values().filter_map(|entry| Some((*entry, role(files, entry, folders.owner(&entry.path))?))).collect();
-    let stems: Vec<&str> =
-        roles.iter().filter_map(|(_, role)| if let Role::Design { stem, .. } = role { Some(*stem) } else { None }).collect();
-    let series = Series::new(&stems, taken);
+    let designs = roles.iter().filter_map(|(entry, role)| match role {
+        Role::Design { stem, .. } => Some((entry.path.as_str(), *stem, entry.facts.as_ref()?)),
+        _ => None,
+    });
+    let series = Series::new(&designs.collect::<Vec<_>>(), taken);
     let is_marked = |(entry, role): &(&Entry, Role<'_>)| {
         let (Role::Design { stem, side }, Some(facts)) = (role, &entry.facts) else { return None };
         let is_marked =

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::own_names::OwnNames;
 use crate::Facts;
 use crate::names::{self, Numbered};
 
@@ -13,18 +14,24 @@ pub struct Series<'a> {
     prefixes: BTreeSet<&'a str>,
     /// The numbers of the team, and those of the archive that are unlikely as years.
     numbers: BTreeSet<i32>,
+    own_names: OwnNames<'a>,
 }
 
 impl<'a> Series<'a> {
-    /// Takes the names of the designs' files or folders, and the team's numbers.
-    pub fn new(stems: &[&'a str], taken: &[i32]) -> Self {
+    /// Takes each design's path, the name of its file or folder and its facts, and the team's numbers.
+    pub fn new(designs: &[(&'a str, &'a str, &'a Facts)], taken: &[i32]) -> Self {
+        let stems: Vec<&str> = designs.iter().map(|(_, stem, _)| *stem).collect();
         let mut by_prefix: HashMap<&str, BTreeSet<i32>> = HashMap::new();
         for found in stems.iter().filter_map(|stem| names::split(stem)) {
             by_prefix.entry(found.prefix).or_default().insert(found.number);
         }
         // Among other designs, `phase-1` to `phase-3` are no series.
         by_prefix.retain(|_, numbers| numbers.len() >= 3 && (numbers.len() * 2 > stems.len() || numbers.first() >= Some(&1_000)));
-        let mut series = Self { prefixes: by_prefix.into_keys().collect(), numbers: taken.iter().copied().collect() };
+        let mut series = Self {
+            prefixes: by_prefix.into_keys().collect(),
+            numbers: taken.iter().copied().collect(),
+            own_names: OwnNames::learn(designs),
+        };
         let numbers = stems.iter().filter_map(|stem| Some(series.in_name(stem)?.number));
         let (years, others): (BTreeSet<i32>, BTreeSet<i32>) = numbers.partition(|number| (2000..=2040).contains(number));
         series.numbers.extend(others.iter().chain(years.iter().filter(|_| years.len() >= MIN_YEARS_IN_SERIES)));
@@ -36,10 +43,11 @@ impl<'a> Series<'a> {
     }
 
     /// Returns a design's number and its name, such as `KEP-38`.
-    pub fn number(&self, stem: &str, facts: &Facts) -> (Option<i32>, Option<String>) {
+    pub fn number(&self, path: &str, stem: &str, facts: &Facts) -> (Option<i32>, Option<String>) {
         let in_name = self.in_name(stem).filter(|found| found.number > 0).map(|found| (found.number, found.name));
-        let found = in_name.into_iter().chain(facts.number.map(|number| (number, None)));
-        let mut named = found.map(|(number, name)| (number, name.or(facts.name.clone().filter(|_| facts.number == Some(number)))));
+        let in_text = facts.number.or_else(|| self.own_names.number(path, stem, facts));
+        let found = in_name.into_iter().chain(in_text.map(|number| (number, None)));
+        let mut named = found.map(|(number, name)| (number, name.or_else(|| self.own_names.name(path, stem, facts, number))));
         let (number, name) = named.find(|(number, name)| name.as_deref().is_some_and(names::is_series) || !self.is_year(*number)).unzip();
         (number, name.flatten())
     }

@@ -5,6 +5,8 @@ use archive::{Action, Entry, Inventory, Row, decode, describe, export, hash, pla
 use model::file_path::FileKind;
 
 mod dates;
+mod header;
+mod names;
 mod roles;
 mod states;
 mod titles;

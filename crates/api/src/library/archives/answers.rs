@@ -75,6 +75,18 @@ pub struct Source {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct NamedDesign {
+    /// 12 for D-12.
+    pub number: i32,
+}
+
+impl From<i32> for NamedDesign {
+    fn from(number: i32) -> Self {
+        Self { number }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Imported {
     /// 12 for D-12.
     pub number: i32,
