@@ -1,4 +1,4 @@
--- The schema after migrations/0084_unsent_pictures.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0085_one_indexer.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -784,6 +784,15 @@ CREATE FUNCTION orphan_connections(of_team uuid, person uuid) RETURNS void
     )
     insert into jobs (kind, payload, run_at)
     select 'orphans', jsonb_build_object('team', of_team, 'account', person), 'epoch' where exists (select from orphaned)
+$$;
+
+CREATE FUNCTION outdate_text() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    new.is_current := false;
+    return new;
+end
 $$;
 
 CREATE FUNCTION path_hash(path text) RETURNS text
@@ -2387,7 +2396,8 @@ CREATE TABLE search_texts (
     texts jsonb NOT NULL,
     stems text[] NOT NULL,
     digests bigint[] NOT NULL,
-    first_sentence text
+    first_sentence text,
+    is_current boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE security_events (
@@ -3121,6 +3131,8 @@ CREATE INDEX search_sections_titles ON search_sections USING gin (words) WHERE (
 
 CREATE INDEX search_sections_words ON search_sections USING gin (words);
 
+CREATE INDEX search_texts_not_current ON search_texts USING btree (design) WHERE (NOT is_current);
+
 CREATE INDEX search_texts_outdated ON search_texts USING btree (design) WHERE (first_sentence IS NULL);
 
 CREATE INDEX search_texts_team ON search_texts USING btree (team, number) INCLUDE (length, norm);
@@ -3308,6 +3320,8 @@ CREATE TRIGGER search_remarks_postings AFTER DELETE ON search_remarks FOR EACH R
 CREATE TRIGGER search_sections_search AFTER INSERT OR UPDATE OF heading, body ON search_sections FOR EACH ROW WHEN ((new.ordinal > 0)) EXECUTE FUNCTION index_section();
 
 CREATE TRIGGER search_texts_postings AFTER DELETE ON search_texts FOR EACH ROW EXECUTE FUNCTION forget_postings();
+
+CREATE TRIGGER search_texts_written BEFORE UPDATE OF texts, first_sentence ON search_texts FOR EACH ROW EXECUTE FUNCTION outdate_text();
 
 CREATE TRIGGER sessions_changed AFTER DELETE ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
 

@@ -35,13 +35,13 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await hydrated(page)
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: /^Search designs/ }).fill('failover')
-  await page.getByRole('option', { name: `“${OBJECTION}” D-1 · Ann Comment on the whole text` }).click()
+  await page.getByRole('option', { name: `“${OBJECTION}” D-1 · Ann Comment on the whole text of “Orders”` }).click()
   await expect(page).toHaveURL(/\/designs\/1#thread-/)
   await expect(comment).toBeInViewport()
 
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('backlog')
-  await page.getByRole('option', { name: /Summary of a review/ }).click()
+  await page.getByRole('option', { name: /Summary of a review of “Orders”/ }).click()
   await expect(page.getByRole('region', { name: 'Reviews' }).getByText(SUMMARY)).toBeInViewport()
 })
 
@@ -66,10 +66,13 @@ test('a draft meets what was decided before, but nothing changes under the point
   await Promise.all([answered(), page.goto(`/teams/${team.slug}/designs/3/write`)])
   await saved(page)
   await expect(before).toHaveCount(0)
+  const similar = page.getByRole('link', { name: 'Search for similar designs' })
+  await expect(similar).toHaveAttribute('href', `/teams/${team.slug}?q=Untitled%20idea`)
 
   await typeAtEnd(page, links)
   await expect(rows).toHaveText([/^Refunds by e-mail link.*Rejected\s*\d{4}\s*A forwarded link would let anybody move money\.$/])
   await expect(rows.getByRole('link')).toHaveAttribute('target', '_blank')
+  await expect(similar).toHaveCount(0)
   await audit(page)
 
   await rows.hover()

@@ -1,5 +1,7 @@
 //! The URLs of teams, designs and proposals, built only here.
 
+use leptos_router::location::Url;
+
 pub fn design(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}")
 }
@@ -53,6 +55,11 @@ pub fn designs(team: &str) -> String {
 /// A team's designs, filtered by a label.
 pub fn labelled(team: &str, label: &str) -> String {
     format!("/teams/{team}?label={label}")
+}
+
+/// The results of a search in a team's designs.
+pub fn search(team: &str, words: &str) -> String {
+    format!("/teams/{team}?q={}", Url::escape(words))
 }
 
 pub fn decisions(team: &str) -> String {

@@ -31,8 +31,11 @@ pub fn size(text: &str) -> String {
 
 /// Returns each section with that heading. `Parent > Heading` tells equal headings apart.
 pub fn find(text: &str, heading: &str) -> Result<String> {
-    let wanted = [heading, heading.trim_start_matches('#'), &render::strip_markup(heading)].map(|words| format!(" > {}", fold(words)));
-    let sections = render::sections(text);
+    let bare = heading.trim_start_matches(['\u{feff}', ' ', '#']);
+    // A heading that was copied from the source is read as the text's own headings are.
+    let shown = render::sections(&format!("# {bare}")).into_iter().nth(1).map(|section| section.heading).unwrap_or_default();
+    let wanted = [heading, bare, &shown, &render::strip_markup(heading)].map(|words| format!(" > {}", fold(words)));
+    let sections = render::sections(text.trim_start_matches('\u{feff}'));
     let found = wanted.iter().map(|wanted| collect(&sections, wanted)).find(|found| !found.is_empty());
     found.ok_or_else(|| Error::new("not-found", format!("There is no section “{heading}”. The `outline` is:\n\n{}", outline(text))))
 }
@@ -57,4 +60,22 @@ fn with_subsections<'s, 'a>(sections: &'s [SectionText<'a>]) -> &'s [SectionText
 
 fn fold(words: &str) -> String {
     words.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::find;
+
+    #[test]
+    fn a_heading_with_html_is_found_as_it_is_written() {
+        for heading in ["<a name=\"cost\"></a>Cost", "1. Cost <sup>new</sup>", "Cost <!-- omit in toc -->", "The <code>any</code> type"] {
+            for (mark, end) in [("", "\n"), ("\u{feff}", "\r\n")] {
+                let section = format!("## {heading}{end}Low.{end}");
+                let text = format!("{mark}# Ledger{end}{section}## Risks{end}");
+                for asked in [heading.to_owned(), format!("{mark}## {heading}{end}"), format!("Ledger > {heading}")] {
+                    assert_eq!(find(&text, &asked).ok().as_ref(), Some(&section), "{asked}");
+                }
+            }
+        }
+    }
 }

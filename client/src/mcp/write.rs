@@ -1,7 +1,7 @@
 //! The tools that change something.
 
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::{find_proposal, parse_name};
@@ -107,15 +107,21 @@ pub struct Answer {
     #[serde(default)]
     body: String,
     outcome: Option<String>,
-    accept: Option<i32>,
+    accept: Option<Value>,
 }
 
 pub async fn answer(api: &Api, Answer { thread, body, outcome, accept }: Answer) -> Result<String> {
-    // Editions start at 1, and some clients fill in 0 for an argument that they do not mean.
-    let Some(edition) = accept.filter(|edition| *edition != 0) else {
+    // Editions start at 1, and some clients fill in 0 or false for an argument that they do not mean.
+    let Some(edition) = accept.filter(|edition| edition.as_i64() != Some(0) && edition.as_bool() != Some(false)) else {
         let reply = api.post(&format!("/threads/{thread}/comments"), json!({ "body": body, "outcome": outcome, "once": true })).await?;
         return Ok(report::replied("Posted.", &reply));
     };
+    // Taking the newest edition could apply words that the caller has not read.
+    if !edition.is_i64() {
+        return Err(Error::usage(
+            "`accept` takes the number of the edition that you read. If `points` says “suggests (edition 1, …)”, give 1.",
+        ));
+    }
     if !body.is_empty() || outcome.is_some() {
         return Err(Error::usage("`accept` answers the point by itself. Post other words in a call of their own."));
     }

@@ -8,6 +8,8 @@ use crate::api::search::{Correction, Designs, ListedDesign};
 /// Enough to tell whether a design is worth reading.
 const MAX_DECISION_CHARS: usize = 300;
 
+const NONE_FOUND: &str = "No similar decided design was found. This compares only words, so also search for its subject in other words.";
+
 pub fn designs(Designs { items, next, corrections }: &Designs) -> String {
     let correction =
         |Correction { typed, used }: &Correction| format!("Searched for “{used}” instead of “{typed}”. The option `exact` undoes that.");
@@ -42,7 +44,7 @@ pub fn related(designs: &[RelatedDesign]) -> String {
             .chain(decided(&design.decision))
     };
     let rows: Vec<String> = designs.iter().flat_map(row).collect();
-    if rows.is_empty() { "No decided design resembles it.".into() } else { rows.join("\n") }
+    if rows.is_empty() { NONE_FOUND.into() } else { rows.join("\n") }
 }
 
 fn today(words: &str) -> Option<String> {

@@ -47,7 +47,7 @@ pub(crate) enum Job {
     CommentTime { proposal: ProposalId },
     /// Tells the feed which of a design's gates have changed. Numbering its events queues it.
     Gates { design: DesignId },
-    /// Updates a design's search index.
+    /// Updates a design's title and backlinks from its text.
     Index { design: DesignId },
     /// Updates whom a team's proposals wait for. Database triggers queue it.
     #[serde(rename = "ask")]

@@ -4,6 +4,7 @@ pub(crate) mod architectures;
 pub(crate) mod archives;
 mod arrival;
 pub(crate) mod designs;
+mod edited;
 pub(crate) mod help;
 pub mod history;
 pub(crate) mod labels;

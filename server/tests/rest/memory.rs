@@ -148,6 +148,8 @@ async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     assert_eq!(laptop.run(0, &["search", question, "--every-word"]).await, "No design matches.\n");
     let related = ask(&world, &laptop, ("related", json!({ "name": "D-3" })), &["related", "D-3"]).await;
     assert_eq!(related, format!("{row}\n  > Too dear."));
+    let none = ask(&world, &laptop, ("related", json!({ "name": "D-2" })), &["related", "D-2"]).await;
+    assert_in_order(&none, &["No similar decided design was found.", "search", "in other words"]);
 }
 
 #[testkit::test(slow)]

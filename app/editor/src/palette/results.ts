@@ -80,12 +80,13 @@ export function resultItem(result: SearchResult, teams: readonly Team[]): Palett
   const [title, line] = [parseMarks(result.title_html), parseMarks(result.detail_html)];
   const { imported } = result.design;
   if (!comment) return { ...item, found: { title, line, missing, ...(imported ? { by: byline(imported) } : {}) } };
+  const place = commentLine(comment.is_review, line, result.design.title);
   return {
     ...item,
     id: `${link} ${result.at}`,
     icon: "message-square",
     design: { ...item.design, status: null, year: new Date(result.at).getFullYear() },
-    found: { title: [plain("“"), ...title, plain("”")], line: commentLine(comment.is_review, line), missing, by: comment.by.name },
+    found: { title: [plain("“"), ...title, plain("”")], line: place, missing, by: comment.by.name },
   };
 }
 
@@ -99,9 +100,9 @@ export function allResultsItems(totals: SearchResults["teams"], query: string, e
   });
 }
 
-function commentLine(isReview: boolean, quote: Segment[]): Segment[] {
-  if (isReview) return [plain("Summary of a review")];
-  return quote.length === 0 ? [plain("Comment on the whole text")] : [plain("Comment on “"), ...quote, plain("”")];
+function commentLine(isReview: boolean, quote: Segment[], title: string): Segment[] {
+  if (isReview) return [plain(`Summary of a review of “${title}”`)];
+  return quote.length === 0 ? [plain(`Comment on the whole text of “${title}”`)] : [plain("Comment on “"), ...quote, plain("”")];
 }
 
 function teamName(slug: string, teams: readonly Team[]): string {

@@ -6,7 +6,6 @@ mod row;
 use api::decision_log::ListDecisionRows;
 use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
-use leptos_router::location::Url;
 use model::decision_log::{DecisionFilter, DecisionList};
 
 use self::chart::weekly_chart;
@@ -109,7 +108,7 @@ fn nothing((team, search, status, _): Request) -> AnyView {
         _ => format!("Nothing found for “{search}”"),
     };
     let text = if search.is_empty() { "Try another status." } else { "This list searches titles, summaries, numbers and authors." };
-    let texts = team.filter(|_| !search.is_empty()).map(|team| format!("{}?q={}", links::designs(&team), Url::escape(search)));
+    let texts = team.filter(|_| !search.is_empty()).map(|team| links::search(&team, search));
     let cleared = status.map(|_| with_param(&use_query_map().get_untracked(), "status", ""));
     view! {
         <EmptyState icon="search" title text>

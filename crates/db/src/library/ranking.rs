@@ -9,7 +9,7 @@ mod sources;
 mod store;
 
 pub use lookup::{IndexPart, Posting, StemRange, TeamIndex, find_team_index, list_postings};
-pub use queue::{Claim, DueDesign, claim, enqueue, list_due, list_due_among};
+pub use queue::{Claim, DueDesign, claim, enqueue, list_due, list_due_among, list_queued_texts, lock_unindexed};
 pub use shown::{DecisionLine, IndexedDesign, IndexedRemark, list_decision_lines, list_designs, list_remarks};
 pub use sources::{
     DecisionSource, DesignSource, DraftSource, ProposalSource, RemarkSource, find_design, find_draft, list_decisions, list_new_remarks,

@@ -10,40 +10,28 @@ mod query;
 
 pub use query::{RankedDesign, SearchPlace, SearchQuery, SearchTier, list_places, list_ranked};
 
-/// A section to index. Row 0 is the title, which only processes from before format 0051 read there.
-pub struct IndexSection<'a> {
-    pub heading: &'a str,
-    /// The section's source, truncated.
-    pub body: &'a str,
-}
-
-/// Writes a design's index rows from ordinal `from`. Unchanged rows are skipped, because full-text rows are expensive to write.
-pub async fn upsert_sections(db: &mut Writer, team: TeamId, design: DesignId, from: i32, rows: &[IndexSection<'_>]) -> sqlx::Result<()> {
-    let headings: Vec<&str> = rows.iter().map(|row| row.heading).collect();
-    let bodies: Vec<&str> = rows.iter().map(|row| row.body).collect();
+/// Writes a design's index rows, each a heading and a body. Unchanged rows are skipped, because full-text rows are expensive to write.
+pub async fn replace_sections(db: &mut Writer, team: TeamId, design: DesignId, title: &str, rows: &[(String, String)]) -> sqlx::Result<()> {
+    // Row 0 is the title, which only processes from before format 0051 read there.
+    let all = std::iter::once((title, "")).chain(rows.iter().map(|(heading, body)| (heading.as_str(), body.as_str())));
+    let (headings, bodies): (Vec<&str>, Vec<&str>) = all.unzip();
     sqlx::query!(
         "
+        with surplus as (delete from search_sections where design = $1 and ordinal >= cardinality($3::text[]))
         insert into search_sections (design, ordinal, team, heading, body)
-        select $1, $3 + place::integer - 1, $2, heading, body
-        from unnest($4::text[], $5::text[]) with ordinality as rows (heading, body, place)
+        select $1, place::integer - 1, $2, heading, body
+        from unnest($3::text[], $4::text[]) with ordinality as rows (heading, body, place)
         on conflict (design, ordinal) do update
         set heading = excluded.heading, body = excluded.body
         where (search_sections.heading, search_sections.body) is distinct from (excluded.heading, excluded.body)
         ",
         design.0,
         team.0,
-        from,
         &headings as &[&str],
         &bodies as &[&str],
     )
     .execute(&mut **db)
     .await?;
-    Ok(())
-}
-
-/// Deletes a design's index rows from ordinal `from`, for when the text has become shorter.
-pub async fn delete_sections_from(db: &mut Writer, design: DesignId, from: i32) -> sqlx::Result<()> {
-    sqlx::query!("delete from search_sections where design = $1 and ordinal >= $2", design.0, from).execute(&mut **db).await?;
     Ok(())
 }
 

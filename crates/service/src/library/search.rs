@@ -12,7 +12,6 @@ use crate::input::keyset;
 use crate::{Result, Service};
 
 mod hit;
-mod indexer;
 
 impl Service {
     /// Returns the designs that have every word in one place, best match first. If the query is a design's number or name, that design comes first.
@@ -26,6 +25,7 @@ impl Service {
         limit: i64,
     ) -> Result<Page<DesignSummary>> {
         let after = filter.after.as_deref().map(keyset::parse_rank).transpose()?;
+        self.index_queued_texts(team, caller.account).await?;
         let (titles, texts, pairs, at) = (terms.for_titles(), terms.for_texts(), terms.pairs(), self.clock.now());
         let number = match terms.number() {
             None => self.find_named(team, caller, &filter.search).await?,

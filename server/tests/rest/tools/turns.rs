@@ -62,3 +62,16 @@ async fn a_reviewer_hears_that_a_suggestion_was_accepted(db: PgPool) {
     call(&world.server, &agent.token, "answer", json!({ "thread": world.threads(&id).await[0]["id"], "accept": 1 })).await.unwrap();
     assert_says(&turn(&world, &world.bo).await, &["It is your turn.", "accepted", "a reply hands it back"]);
 }
+
+#[testkit::test]
+async fn accepting_without_an_edition_says_where_to_find_it(db: PgPool) {
+    let world = World::new(db).await;
+    let (_, id) = world.create_design(TEXT).await;
+    let suggestion = json!({ "proposal": "D-1", "quote": "holds the entries", "replacement": "keeps the entries" });
+    call(&world.server, &world.bo.token, "comment", suggestion).await.unwrap();
+    let thread = world.threads(&id).await[0]["id"].clone();
+    let answer = async |arguments| call(&world.server, &world.ada.token, "answer", arguments).await;
+    assert_says(&answer(json!({ "thread": thread, "accept": true })).await.unwrap_err(), &["number of the edition", "`points`"]);
+    assert_says(&answer(json!({ "thread": thread, "accept": false, "body": "Why?" })).await.unwrap(), &["Posted."]);
+    assert!(!world.text(&id).await.contains("keeps"));
+}

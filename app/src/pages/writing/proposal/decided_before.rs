@@ -8,6 +8,7 @@ use model::search::EarlierDecision;
 use super::context::ProposalPageContext;
 use crate::backend;
 use crate::components::{Badge, DesignBadge, Icon, Refetchable};
+use crate::pages::links;
 
 /// Fetched after the page is shown, and again whenever typing pauses or the title changes.
 fn use_related(ctx: &ProposalPageContext) -> Signal<Vec<EarlierDecision>> {
@@ -34,13 +35,15 @@ pub(super) fn DecidedBefore() -> impl IntoView {
             || margin.conflicts.get() != 0
     };
     let (is_hovered, has_focus, chosen) = (RwSignal::new(false), RwSignal::new(false), RwSignal::new(None::<bool>));
-    let (rows, has_room) = (RwSignal::new(Vec::new()), RwSignal::new(true));
+    let (rows, has_room, offers_search) = (RwSignal::new(Vec::new()), RwSignal::new(true), RwSignal::new(false));
     // Nothing changes under the pointer or the focus, or a click would open another design.
     Effect::new(move || {
         if !is_hovered.get() && !has_focus.get() {
             rows.set(related.get());
             ctx.decided_before.set(related.with(Vec::len));
             has_room.set(!has_cards());
+            let is_draft = ctx.page.with(|page| page.state.is_open() && page.newest_revision().is_none());
+            offers_search.set(is_draft && related.with(Vec::is_empty));
         }
     });
     let count = Memo::new(move |_| rows.with(Vec::len));
@@ -71,6 +74,32 @@ pub(super) fn DecidedBefore() -> impl IntoView {
                 </ul>
             </section>
         </Show>
+        <Show when=move || offers_search.get()>{search_link(is_hovered, has_focus)}</Show>
+    }
+    .into_any()
+}
+
+/// A short draft in other words resembles nothing closely enough, so an empty list proves little.
+fn search_link(is_hovered: RwSignal<bool>, has_focus: RwSignal<bool>) -> AnyView {
+    let ProposalPageContext { team, page, .. } = expect_context();
+    // Quotation marks would make the search require a phrase.
+    let address = move || page.with(|page| links::search(&team.get_value(), &page.design_title.replace(['"', '“', '”'], "")));
+    view! {
+        <p class="search-similar muted">
+            <Icon name="search"/>
+            <a
+                href=address
+                target="_blank"
+                rel="noopener"
+                on:pointerenter=move |_| is_hovered.set(true)
+                on:pointerleave=move |_| _ = is_hovered.try_set(false)
+                on:focusin=move |_| has_focus.set(true)
+                on:focusout=move |_| _ = has_focus.try_set(false)
+            >
+                "Search for similar designs"
+                <span class="aside">" (opens in a new tab)"</span>
+            </a>
+        </p>
     }
     .into_any()
 }

@@ -1,6 +1,6 @@
 //! Tells which designs wait to be indexed, and hands each to one indexer.
 
-use model::ids::DesignId;
+use model::ids::{AccountId, DesignId, TeamId};
 use sqlx::PgExecutor;
 use uuid::Uuid;
 
@@ -19,11 +19,28 @@ pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<D
             limit $1
         )
         union all
-        (select design from search_texts where first_sentence is null limit $1)
+        (select design from search_texts where not is_current limit $1)
         "#,
         limit,
     );
     Ok(designs.fetch_all(db).await?.into_iter().map(DesignId).collect())
+}
+
+/// Lists the designs of a team that the viewer can read and whose texts have changed.
+pub async fn list_queued_texts(db: impl PgExecutor<'_>, team: TeamId, viewer: AccountId, limit: i64) -> sqlx::Result<Vec<Uuid>> {
+    sqlx::query_scalar!(
+        r#"
+        select design as "design!"
+        from (select distinct design from search_queue where is_text offset 0) as queued
+        where exists (select from designs where id = queued.design and team = $1 and readable(designs, $2) offset 0)
+        limit $3
+        "#,
+        team.0,
+        viewer.0,
+        limit,
+    )
+    .fetch_all(db)
+    .await
 }
 
 pub struct DueDesign {
@@ -88,7 +105,7 @@ pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
         r#"
         with taken as (delete from search_queue where design = $1 returning is_text)
         select (select bool_or(is_text) from taken) as is_text,
-            exists (select from search_texts where design = $1 and first_sentence is not null) as "is_indexed!"
+            exists (select from search_texts where design = $1 and is_current) as "is_indexed!"
         "#,
         design.0,
     );
@@ -98,4 +115,12 @@ pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
         (true, Some(false)) => Claim::Remarks,
         _ => Claim::Everything,
     })
+}
+
+/// Waits for the lock of [`claim`], and returns whether the design has yet to be indexed. It stays in the queue.
+pub async fn lock_unindexed(db: &mut Writer, design: DesignId) -> sqlx::Result<bool> {
+    sqlx::query!("select from pg_advisory_xact_lock(68, hashtext($1::uuid::text))", design.0).execute(&mut **db).await?;
+    sqlx::query_scalar!(r#"select not exists (select from search_texts where design = $1) as "is_new!""#, design.0)
+        .fetch_one(&mut **db)
+        .await
 }

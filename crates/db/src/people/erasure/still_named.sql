@@ -47,6 +47,9 @@ with recursive ours (id, moved_to) as (
     union all
     select design, concat_ws(E'\t', heading, body) from search_sections
     union all
+    -- the search index follows a merge only after a while
+    select id, (select text from versions where design = ours.id order by number desc limit 1) from ours
+    union all
     select design, summary from decisions
     union all
     select design, reason from retired_risks

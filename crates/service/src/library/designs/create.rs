@@ -176,7 +176,8 @@ impl Service {
         change.commit().await?;
 
         let source = IndexSource { team, title, version: 0, open: Some(proposal) };
-        if let Err(error) = self.index_text(design, &source, text, Some((proposal, FIRST_SEQ))).await {
+        let searchable = self.index_new_design(team, design, &source.title, text.clone()).await;
+        if let Err(error) = searchable.and(self.index_text(design, &source, text, Some((proposal, FIRST_SEQ))).await) {
             // The design exists anyway, and the indexer will retry.
             tracing::warn!(%error, "a new design is not indexed yet");
         }

@@ -120,7 +120,7 @@ impl Service {
         }
         change.set_pictures(design, id, &draft.pictures).await?;
         change.notify_named(id, MentionContext::Reason, draft.why, &[]).await?;
-        // Search covers the text of the newest open proposal, which is now this one.
+        // Backlinks cover the text of the newest open proposal, which is now this one.
         change.queue(Job::Index { design });
         change.record(Subject { design, proposal: Some(id) }, &Event::Proposed { title: title.into() });
         Ok((change, OpenedProposal { id, number, conflicts: u32::try_from(conflicts.len()).unwrap_or(u32::MAX) }))

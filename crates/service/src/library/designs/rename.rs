@@ -50,8 +50,6 @@ async fn rename(mut change: Change, design: DesignId, from: String, title: &str)
     }
     db::designs::update_title(&mut change.tx, design, title, change.at).await?;
     db::designs::update_title_follows(&mut change.tx, design, false).await?;
-    db::search::upsert_sections(&mut change.tx, change.by.team, design, 0, &[db::search::IndexSection { heading: title, body: "" }])
-        .await?;
     // The indexer notices if the new title equals the first heading.
     change.queue(Job::Index { design });
     change.record(design, &Event::Renamed { from, to: title.into() });

@@ -6,6 +6,7 @@ use db::designs::{DesignLine, TeamFacts};
 use model::account::Person;
 use model::design::{DesignState, DesignSummary};
 use model::ids::ProposalId;
+use model::invisible::spell_out;
 use model::listing::{ListedRow, RowNote, RowStatus, StatusFilter, When, Words};
 use model::next_step::StepFacts;
 use model::proposal::ProposalState;
@@ -69,9 +70,11 @@ impl RowWriter<'_> {
             let notes = superseded.into_iter().chain(missing).collect();
             return ListedRow { title: Words::Marked(title_html), line: Words::Marked(detail_html), notes, ..row };
         };
+        let mut title = String::new();
+        render::escape::content(&mut title, &spell_out(&design.title));
         let place = match (comment.is_review, detail_html.as_str()) {
-            (true, _) => "Summary of a review".to_owned(),
-            (false, "") => "Comment on the whole text".to_owned(),
+            (true, _) => format!("Summary of a review of “{title}”"),
+            (false, "") => format!("Comment on the whole text of “{title}”"),
             (false, quote) => format!("Comment on “{quote}”"),
         };
         ListedRow {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use db::ranking::{Claim, DueDesign};
-use model::ids::DesignId;
+use model::ids::{AccountId, DesignId, TeamId};
 use uuid::Uuid;
 
 use crate::{Result, Service};
@@ -47,6 +47,14 @@ impl Budget {
 }
 
 impl Service {
+    /// Catches up for the search for every word. Triggers keep its titles, comments and decisions, so only texts can be behind.
+    pub(crate) async fn index_queued_texts(&self, team: TeamId, viewer: AccountId) -> Result<()> {
+        let mut budget = Budget::PROGRAM;
+        let queued = db::ranking::list_queued_texts(&self.db, team, viewer, budget.bytes / BASE_COST).await?;
+        Box::pin(self.rank_within(&queued, &mut budget)).await?;
+        Ok(())
+    }
+
     /// Takes the designs that are needed most first. Returns whether the index has changed.
     pub(super) async fn rank_within(&self, designs: &[Uuid], budget: &mut Budget) -> Result<bool> {
         if designs.is_empty() {

@@ -11,8 +11,8 @@ use super::{english, tokens};
 /// A word of the title counts this many times.
 pub(super) const TITLE_WEIGHT: i16 = 5;
 
-/// Of all a design's texts together. One text can be this long, and a result's passage is found by reading them all.
-const MAX_BYTES: usize = 5_000_000;
+/// Once a design's lines are this long, further proposals are left out, because a result's passage is found by reading them all.
+const MAX_BYTES: usize = 15_000_000;
 
 /// A long book has fewer. A text of hashes could have a million.
 const MAX_STEMS: usize = 50_000;
@@ -93,7 +93,10 @@ pub(super) fn vector_weight(count: i16) -> f64 {
 pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignEntry {
     let (mut texts, mut seen, mut room, mut opening) = (Vec::new(), HashSet::new(), MAX_BYTES, None);
     for (place, markdown) in sources {
-        let mut lines = plain_lines(&markdown[..markdown.floor_char_boundary(room)]);
+        if room == 0 && matches!(place, TextPlace::Proposal(_) | TextPlace::ClosedProposal(_)) {
+            continue;
+        }
+        let mut lines = plain_lines(markdown);
         let stored = store(&lines, &seen);
         room = room.saturating_sub(stored.len());
         if !matches!(place, TextPlace::Decision(_) | TextPlace::Refusal(_)) {

@@ -3,6 +3,7 @@
 use api::designs::{BrowseDesigns, ChangeDesignState, CreateProposal, RenameDesign, SetLabels};
 use api::proposals::{CloseProposal, MergeProposal};
 use api::readers::SetRestricted;
+use api::reviews::SubmitReview;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
 use model::listing::{ListQuery, ListedRow, Listing, RowNote, Sort, StatusFilter, Words};
@@ -154,4 +155,17 @@ async fn every_order_pages_through_equal_designs_without_a_gap_or_a_repeat(db: P
         let query = ListQuery { filter: DesignFilter { after: Some(after.into()), ..DesignFilter::default() }, ..ListQuery::default() };
         assert_eq!(invalid_field(world.service.call(&world.vi, BrowseDesigns { team: SLUG.into(), query }).await), "after");
     }
+}
+
+#[testkit::test]
+async fn a_hit_in_the_summary_of_a_review_names_its_design(db: PgPool) {
+    let world = World::new(db).await;
+    let (proposal, summary) = (world.sent_proposal().await, "The rollback worries me.".into());
+    let review =
+        SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary, sent: None, resolve_own: false, as_point: false };
+    world.service.call(&world.cy, review).await.unwrap();
+    world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Keys as Vec<u8>".into() }).await.unwrap();
+    let filter = DesignFilter { search: "rollback".into(), ..DesignFilter::default() };
+    let found = browse(&world, &world.vi, ListQuery { filter, ..ListQuery::default() }).await;
+    assert_eq!(second_line(&found.page.items[0]), "Summary of a review of “Keys as Vec&lt;u8&gt;”");
 }

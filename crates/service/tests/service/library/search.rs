@@ -175,18 +175,18 @@ async fn results_are_paginated_without_duplicates(db: PgPool) {
 }
 
 #[testkit::test]
-async fn only_the_first_hundred_kilobytes_of_each_section_are_indexed(db: PgPool) {
+async fn a_long_section_is_indexed_whole_in_rows_of_a_hundred_kilobytes(db: PgPool) {
     let world = World::new(db).await;
     // Uses emoji, so that the cut falls inside a character.
     let long = "💡 ".repeat(30_000);
     import(&world, "Long", &format!("# One\n\nearly {long} late\n\n# Two\n\nafterwards\n")).await;
-    for (word, shown) in [("early", true), ("late", false), ("afterwards", true)] {
-        assert_eq!(matching_numbers(&world, word).await == [1], shown, "{word}");
+    for words in ["early", "late", "one late", "afterwards"] {
+        assert_eq!(matching_numbers(&world, words).await, [1], "{words}");
     }
     let largest: i32 = sqlx::query_scalar("select max(octet_length(body)) from search_sections").fetch_one(&world.db).await.unwrap();
     assert!((99_990..=100_000).contains(&largest), "{largest}");
     let rows: i64 = sqlx::query_scalar("select count(*) from search_sections").fetch_one(&world.db).await.unwrap();
-    assert_eq!(rows, 3, "the title and one row a section");
+    assert_eq!(rows, 4, "the title, two rows for the long section and one for the short");
 }
 
 #[testkit::test]
@@ -241,6 +241,7 @@ async fn words_are_found_in_scripts_without_spaces(db: PgPool) {
 async fn a_text_without_spaces_is_found_as_it_is_now(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Orders", "# One\n\n使用消息队列\n\n# Two\n\n保存数据\n").await;
+    world.service.rank_due_designs().await.unwrap();
     let edit = "update search_sections set body = '使用缓存' where ordinal = 1; delete from search_sections where ordinal = 2";
     sqlx::raw_sql(edit).execute(&world.db).await.unwrap();
     for (words, count) in [("缓存", 1), ("队列", 0), ("数据", 0)] {

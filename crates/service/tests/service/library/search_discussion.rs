@@ -110,7 +110,8 @@ const EVERYWHERE: &str = "
     insert into search_sections (design, ordinal, team, heading, body)
     select id, n, team, '', 'A queue.' from designs, generate_series(1, 60) as n where number <= 80;
     insert into threads (id, team, design, kind, created_at) select id, team, id, 'question', now() from designs;
-    insert into comments (id, thread, body, created_at) select id, id, 'Which queue?', now() from threads";
+    insert into comments (id, thread, body, created_at) select id, id, 'Which queue?', now() from threads;
+    delete from search_queue";
 
 #[testkit::test]
 async fn pages_list_each_design_once_titles_first_and_threads_last(db: PgPool) {

@@ -17,6 +17,7 @@ use testkit::world::{SLUG, TEXT, World, read};
 use time::Duration;
 
 use super::{accept, draft, first, library, numbers, reject, request, search};
+use crate::library::search::matching_numbers;
 
 async fn count_postings(world: &World) -> i64 {
     sqlx::query_scalar("select count(*) from search_postings").fetch_one(&world.db).await.unwrap()
@@ -211,4 +212,24 @@ async fn a_moved_design_is_found_in_its_new_team_and_among_the_archived_of_the_o
         archived.filter.archived = true;
         assert_eq!(world.service.call(&world.vi, archived).await.unwrap().total, 1);
     }
+}
+
+#[testkit::test(slow)]
+async fn both_searches_find_the_last_word_of_a_very_long_text(db: PgPool) {
+    let world = World::new(db).await;
+    let paragraph = format!("{}\r\n\r\n", "Reconciliation notwithstanding. ".repeat(100));
+    draft(&world, "Long", &format!("\u{feff}# Long\r\n\r\n{}A kestrel.\r\n", paragraph.repeat(1_600))).await;
+    assert_eq!(matching_numbers(&world, "kestrel").await, [1], "as soon as it is created");
+    world.service.rank_due_designs().await.unwrap();
+    assert_eq!((numbers(&world, "kestrel").await, matching_numbers(&world, "kestrel").await), (vec![1], vec![1]));
+}
+
+#[testkit::test]
+async fn what_an_older_process_indexed_gets_its_sections(db: PgPool) {
+    let world = World::new(db).await;
+    draft(&world, "Birds", "A kestrel.").await;
+    world.service.rank_due_designs().await.unwrap();
+    sqlx::raw_sql("delete from search_sections; update search_texts set texts = texts").execute(&world.db).await.unwrap();
+    assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(1), Ok(0)));
+    assert_eq!(matching_numbers(&world, "kestrel").await, [1]);
 }

@@ -1,7 +1,8 @@
-//! Updates the search index and backlinks in the background, after editing pauses, so that writing never waits for it.
+//! Updates a design's title and backlinks after editing pauses, so that writing never waits for it. Marking a text as indexed also
+//! queues it for the search's indexer.
 
 use bus::Hint;
-use db::search::{IndexSection, IndexSource};
+use db::search::IndexSource;
 use model::ids::{DesignId, ProposalId};
 use model::references;
 use rooms::RoomError;
@@ -18,12 +19,6 @@ const MAX_DELAY: Duration = Duration::seconds(60);
 
 /// Documents per round: a few seconds of work at most, so that shutdown is not delayed.
 const BATCH_SIZE: i64 = 50;
-
-/// Bytes indexed per section, because a full-text row must stay below PostgreSQL's 1 MB.
-const MAX_SECTION_BYTES: usize = 100_000;
-
-/// Sections indexed per text, so that a text of only headings cannot fill the index.
-const MAX_SECTIONS: usize = 2_000;
 
 /// Backlinks stored per text; a text with more is a list of numbers.
 const MAX_BACKLINKS: usize = 1_000;
@@ -49,7 +44,7 @@ impl Service {
         Ok(behind.len())
     }
 
-    /// Brings the index of one design up to date.
+    /// Brings the title and backlinks of one design up to date.
     pub(crate) async fn index_design(&self, design: DesignId) -> Result<()> {
         for _ in 0..MAX_ATTEMPTS {
             let Some(source) = db::search::find_source(&self.db, design).await? else { return Ok(()) };
@@ -85,8 +80,7 @@ impl Service {
         if let Some((document, _)) = live {
             self.follow_heading(document, &text).await?;
         }
-        let title = source.title.clone();
-        let (rows, named) = run_cpu(text.len(), move || (rows(&title, &text), referenced_designs(&text))).await?;
+        let named = run_cpu(text.len(), move || referenced_designs(&text)).await?;
         // A reference that the proposal removes is still in the accepted text.
         let accepted = if live.is_some() && source.version > 0 { Some(self.accepted_references(design).await?) } else { None };
         // Under the lock, an older text cannot overwrite a newer one.
@@ -100,9 +94,6 @@ impl Service {
             }
             db::search::mark_indexed(&mut change.tx, document, seq, self.clock.now()).await?;
         }
-        let sections: Vec<IndexSection> = rows.iter().map(|(heading, body)| IndexSection { heading, body }).collect();
-        db::search::upsert_sections(&mut change.tx, source.team, design, 0, &sections).await?;
-        db::search::delete_sections_from(&mut change.tx, design, i32::try_from(sections.len()).unwrap_or(i32::MAX)).await?;
         let (accepted, proposed) = match accepted {
             Some(accepted) => (accepted, named),
             None if live.is_some() => (Vec::new(), named),
@@ -128,16 +119,4 @@ fn referenced_designs(text: &str) -> Vec<i32> {
         return Vec::new();
     }
     render::references(text).designs.into_iter().take(MAX_BACKLINKS).collect()
-}
-
-/// Returns the heading and body of each index row: the title, then the sections.
-fn rows(title: &str, text: &str) -> Vec<(String, String)> {
-    let sections = render::sections(text).into_iter().take(MAX_SECTIONS).filter(|section| !section.text.trim().is_empty());
-    let sections = sections.map(|section| (truncate(&section.heading).to_owned(), render::without_prompts(truncate(section.text))));
-    std::iter::once((title.to_owned(), String::new())).chain(sections).collect()
-}
-
-/// Truncates a text to [`MAX_SECTION_BYTES`] at a character boundary.
-fn truncate(text: &str) -> &str {
-    &text[..text.floor_char_boundary(MAX_SECTION_BYTES)]
 }
