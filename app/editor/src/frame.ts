@@ -121,7 +121,7 @@ const quorum = {
   reveal,
   holdThroughRedraw,
   announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
-  isBrokenDiagram: async (source: string): Promise<boolean> => (await import("./render/mermaid.ts")).isBroken(source),
+  isBrokenDiagram: async (source: string): Promise<boolean> => (await whenLoaded(() => import("./render/mermaid.ts"))).isBroken(source),
   readOn: (change: number): void => void loadNow(() => import("./reader/unseen-changes.ts")).then((code) => code?.readOn(change)),
   remember,
   recall,

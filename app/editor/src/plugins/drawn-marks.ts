@@ -4,6 +4,7 @@ import type { EditorState, Extension } from "@codemirror/state";
 import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import { matchesIn } from "../find/matches.ts";
+import { whenLoaded } from "../net/chunks.ts";
 import { type DrawnBlock, drawnBlocks, isTable, rangeInTable } from "../preview/drawn-ranges.ts";
 import { DRAWN } from "../preview/live.ts";
 import { activeThread, threadAnchors } from "../threads/anchors.ts";
@@ -52,10 +53,9 @@ class DrawnMarks {
     const open = [...threadsIn(state, block)].filter(({ look }) => look !== "resolved");
     if (open.length === 0 && !image.nextElementSibling) return;
     const marks = open.map(({ look, from, to }) => ({ look, from: from - block.from, to: to - block.from }));
-    // Without this code, the frame around the whole diagram has to do.
-    import("./marked-parts.ts")
-      .then((code) => code.markParts(proposal, image, state.sliceDoc(block.from, block.to), marks))
-      .catch(() => undefined);
+    void whenLoaded(() => import("./marked-parts.ts")).then((code) =>
+      code.markParts(proposal, image, state.sliceDoc(block.from, block.to), marks),
+    );
   }
 
   #paint(view: EditorView): void {
