@@ -140,12 +140,13 @@ async fn assert_serves(url: &str, facts: &Facts) {
     server.child.kill().await.expect("it ends");
 }
 
-async fn assert_shares_and_summarises_nothing(url: &str) {
+/// An upgrade writes no summary. From format 0083 on, a kept database has the sample's two.
+async fn assert_shares_and_summarises_nothing(url: &str, format: i64) {
     let db = PgPool::connect(url).await.expect("a connection");
     let counts = "select (select count(*) from drafts), (select count(*) from drafts where is_shared), (select count(*) from summaries)";
     let (drafts, shared, summaries): (i64, i64, i64) = sqlx::query_as(counts).fetch_one(&db).await.expect("counts");
     db.close().await;
-    assert_eq!((drafts > 0, shared, summaries), (true, 0, 0));
+    assert_eq!((drafts > 0, shared, summaries), (true, 0, if format < 83 { 0 } else { 2 }));
 }
 
 async fn list_titles(url: &str) -> Vec<String> {
@@ -276,7 +277,7 @@ async fn every_kept_database_opens_whole(db: PgPool) {
         let titles = list_titles(&url).await;
         assert_serves(&url, &facts).await;
         assert_eq!(list_titles(&url).await, titles);
-        assert_shares_and_summarises_nothing(&url).await;
+        assert_shares_and_summarises_nothing(&url, format).await;
     }
 }
 
