@@ -2,6 +2,8 @@
 set -eo pipefail
 # Before Bash 4.4, an empty array counts as an unset variable.
 [ $((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1])) -lt 404 ] || set -u
+# Tests run in other folders, so the path of the binary that they try must be absolute.
+case ${QUORUM_BINARY:-/} in /*) ;; *) export QUORUM_BINARY=$PWD/$QUORUM_BINARY ;; esac
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
 source make/machine/install.sh
@@ -76,16 +78,16 @@ start_test_database() {
     bash make/database.sh drop "$1"
     DATABASE_URL=$(bash make/database.sh start "$1" fast)
     export DATABASE_URL
-    DATABASE_URL=${DATABASE_URL%/*}/template1 target/debug/quorum migrate
+    DATABASE_URL=${DATABASE_URL%/*}/template1 "${QUORUM_BINARY:-target/debug/quorum}" migrate
     # Otherwise every copy would read past the catalogue rows that later migrations replaced.
     "$(postgres_programs)/psql" -Xq "${DATABASE_URL%/*}/template1" -c 'vacuum (full, freeze)' -c 'vacuum freeze'
 }
 
-# Runs Playwright against the debug binary, because an optimised build costs more time than it saves.
+# Runs Playwright against QUORUM_BINARY or else the debug binary, because an optimised build costs more time than it saves.
 browser_tests() {
     # Browser storage waits for the disk, so flush the build's writes first.
     sync
-    (use_postgres && cd end2end && QUORUM_BINARY=$root/target/debug/quorum npx playwright test "$@")
+    (use_postgres && cd end2end && QUORUM_BINARY=${QUORUM_BINARY:-$root/target/debug/quorum} npx playwright test "$@")
 }
 
 # Gives the server a key for secrets that is kept in .data, unless the environment has one.

@@ -2,7 +2,7 @@
 # Takes pictures of the product. Needs `make release` first, or a binary in QUORUM_BINARY.
 # `make looks` takes every page in six variants, into target/looks. `make pictures` takes those of the README and the manual, into docs/pictures.
 source "$(dirname "$0")/lib.sh"
-[ -x "${QUORUM_BINARY:-target/release/quorum}" ] || fail "Run 'make release' first, or give a binary's full path in QUORUM_BINARY."
+[ -x "${QUORUM_BINARY:-target/release/quorum}" ] || fail "Run 'make release' first, or name a binary in QUORUM_BINARY."
 series=${1:-looks}
 
 bash make/needs.sh tests browser

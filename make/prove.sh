@@ -2,6 +2,7 @@
 # Runs the long versions of the randomised tests with random seeds: `make prove`. TIMES=10 runs them ten times as long, and ONLY=kills runs one.
 # A failure prints the command that reproduces it. Prints "N passed, N failed".
 # CORPUS_DESIGNS and CORPUS_TRACES name folders of outside designs and editing traces, which CONTRIBUTING.md describes.
+# QUORUM_BINARY names a release to prove. A count that is already set, such as QUORUM_KILLS=10, is kept.
 source "$(dirname "$0")/lib.sh"
 times=${TIMES:-1} only=${ONLY:-}
 
@@ -14,6 +15,8 @@ logs=target/prove-logs
 rm -rf "$logs" && mkdir -p "$logs"
 passed=0 failed=0 left_out=()
 optimised=(--release --features server/jemalloc)
+# The tests then only drive the release, and optimising them would take as long as building it again.
+[ -z "${QUORUM_BINARY:-}" ] || optimised=()
 
 # Runs Rust tests without a time limit, and fails if there are none: rust SETTING… -- CARGO_ARGUMENT…
 rust() (
@@ -40,7 +43,7 @@ prove() {
 
 # Runs a randomised server test: random COUNT_VARIABLE COUNT TEST_PROGRAM TEST_NAME
 random() {
-    rust "$1=$(($2 * times))" QUORUM_SEED="$((RANDOM * 32768 + RANDOM))" ONLY="$4" -- "${optimised[@]}" --test "$3"
+    rust "$1=${!1:-$(($2 * times))}" QUORUM_SEED="$((RANDOM * 32768 + RANDOM))" ONLY="$4" -- "${optimised[@]}" --test "$3"
 }
 
 # Runs the ignored tests over an outside corpus, if there is one: corpus NAME FOLDER_VARIABLE CARGO_ARGUMENT…
@@ -59,7 +62,7 @@ corpus() {
 
 # Runs the property tests of pure code with many cases: properties SEED
 properties() {
-    local cases=(PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$1")
+    local cases=(PROPTEST_CASES="${PROPTEST_CASES:-$((5000 * times))}" PROPTEST_RNG_SEED="$1")
     rust "${cases[@]}" ONLY= -- --release --workspace --exclude={app,service,server,quorum-client,testkit,wasm-parts} --lib --test render &&
         rust "${cases[@]}" ONLY=pagination::cursors:: -- "${optimised[@]}" --test service &&
         rust "${cases[@]}" ONLY=people::identifiers:: -- "${optimised[@]}" --test service
@@ -68,8 +71,8 @@ properties() {
 # Edits texts at random, and compares them with what the server renders.
 as_typed() { native build --quiet --example html && SESSIONS=$((2000 * times)) SEED=$((RANDOM * 32768)) npm test --prefix app/editor -- as-typed; }
 
-# `make operations` tries the binary of `make test`.
-operations() { build_server --quiet && start_site && wait_for_site && make operations ONLY=; }
+# `make operations` tries the binary of `make test`, unless it is given another.
+operations() { { [ -n "${QUORUM_BINARY:-}" ] || { build_server --quiet && start_site && wait_for_site; }; } && make operations ONLY= QUORUM="${QUORUM_BINARY:-}"; }
 
 # Runs all of the service's tests on another major version of PostgreSQL: on_postgres VERSION
 on_postgres() (
@@ -119,8 +122,8 @@ corpus designs CORPUS_DESIGNS --test render --test service
 [ -z "${CORPUS_DESIGNS:-}" ] || [ "${only:-prettier}" != prettier ] || bash make/tools.sh prettier
 corpus prettier CORPUS_DESIGNS --test service
 prove released released
-prove typist env QUORUM_TYPIST_MINUTES="$((60 * times))" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
-prove walks env QUORUM_WALKS="$((20 * times))" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
+prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
+prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((20 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
 prove upgrades bash make/releases/upgrade.sh
 prove operations operations
 prove newcomer bash make/newcomers/debian.sh

@@ -1,5 +1,6 @@
 //! The test kit: a full server on its own port and the test's database, with people, browsers, API tokens and e-mail.
 
+mod binary;
 pub mod browser;
 pub mod daemon;
 pub mod mail;
@@ -11,6 +12,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use axum::Router;
+pub use binary::binary;
 pub use browser::{Browser, TestResponse};
 use bus::Bus;
 use ipnet::IpNet;

@@ -8,7 +8,7 @@ const MISSPELT: &str = "# Shop\n\n```architecure\nservice web\n```\n";
 
 /// Runs `quorum model` with this standard input, and returns its exit code and all its output.
 fn model(arguments: &[&str], input: &str, output: Stdio) -> (Option<i32>, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut command = Command::new(crate::common::binary());
     let mut child = command.arg("model").args(arguments).stdin(Stdio::piped()).stdout(output).stderr(Stdio::piped()).spawn().unwrap();
     // It may reject its arguments without reading the input.
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());

@@ -19,7 +19,7 @@ use crate::common::port::free_port;
 
 /// Builds the `quorum` command for the test's database.
 fn quorum(db: &PgPool, arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut command = Command::new(crate::common::binary());
     command.args(arguments).env_clear().env("DATABASE_URL", db.connect_options().to_url_lossy().as_str());
     command
 }

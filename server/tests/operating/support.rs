@@ -20,7 +20,7 @@ pub fn url_of(db: &PgPool) -> String {
 
 /// Builds the `quorum` command with no other setting than its database.
 pub fn quorum(database_url: &str, arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut command = Command::new(crate::common::binary());
     command.args(arguments).env_clear().env("DATABASE_URL", database_url).stdin(Stdio::null()).kill_on_drop(true);
     // This machine may have a settings file of its own.
     command.env("QUORUM_SETTINGS", "/dev/null");

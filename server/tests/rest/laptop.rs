@@ -28,7 +28,7 @@ impl Laptop {
     }
 
     pub fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+        let mut command = Command::new(crate::common::binary());
         command
             .args(arguments)
             .env_clear()

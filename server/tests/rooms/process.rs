@@ -13,7 +13,7 @@ use crate::rooms::support::World;
 
 /// Builds the `quorum` command for the test's database.
 fn quorum(db: &PgPool) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut command = Command::new(crate::common::binary());
     command.env_clear().env("DATABASE_URL", db.connect_options().to_url_lossy().as_str());
     command
 }

@@ -14,7 +14,7 @@ use crate::signing_in::provider::{CLIENT_ID, CLIENT_SECRET, Company, Provider, c
 
 /// Runs a command line, and returns what it printed, or its error. Standard input has the client secret if it is asked for.
 pub async fn quorum(server: &Server, line: &str) -> Result<String, String> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut command = Command::new(crate::common::binary());
     command.args(line.split(' ')).env_clear().env("DATABASE_URL", server.db.connect_options().to_url_lossy().as_str());
     command.env("QUORUM_PUBLIC_URL", &server.url).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();

@@ -133,7 +133,7 @@ async fn requests_go_through_the_environments_proxy_unless_the_provider_is_on_th
     let (company, certificates) = (Company::start(db).await, Certificates::issued_for(&["id.acme.invalid"]));
     let (proxy, mut requests) = start_proxy(&certificates, &company.acme.issuer).await;
     let test = async |password: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+        let mut command = Command::new(crate::common::binary());
         command.args(["provider", "test", "acme"]).env_clear().env("SSL_CERT_FILE", &certificates.authority);
         command.env("DATABASE_URL", company.server.db.connect_options().to_url_lossy().as_str());
         let url = format!("http://ada:{password}@{proxy}");
