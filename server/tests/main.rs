@@ -5,6 +5,7 @@ mod doors;
 mod fuzz;
 mod integrations;
 mod library;
+mod manual;
 mod notifications;
 mod operating;
 mod pages;

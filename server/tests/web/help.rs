@@ -92,16 +92,6 @@ async fn earlier_addresses_of_help_work_and_nothing_else_is_served(db: PgPool) {
     }
 }
 
-/// Help shows these links as plain words, so the crawl does not see them.
-#[test]
-fn links_from_the_docs_to_the_rest_of_the_repository_lead_to_files() {
-    for (name, text) in documents() {
-        for link in between(&text, "](../", ")").filter_map(|link| link.split('#').next()) {
-            assert!(Path::new(DOCS).join("..").join(link).exists(), "docs/{name}.md links to {link}");
-        }
-    }
-}
-
 #[test]
 fn the_manual_stays_short_enough_to_finish() {
     let words = documents()["using"].split_whitespace().count();

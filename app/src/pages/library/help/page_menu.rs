@@ -4,24 +4,28 @@ use leptos::prelude::*;
 
 use crate::components::Icon;
 
-/// The files of `docs/` with their names in the menu: for everyone, for operators and for developers.
-const GROUPS: [&[(&str, &str)]; 3] = [
+/// The files of `docs/` with their names in the menu: the index, the guides, the reference, and the page for contributors.
+const GROUPS: [&[(&str, &str)]; 4] = [
+    &[("index", "Contents")],
     &[
         ("using", "Using Quorum"),
-        ("rules", "Rules"),
         ("architecture-language", "The architecture in a design"),
         ("archives", "Archives and git"),
+        ("agents", "Agents and the command line"),
         ("integrations", "Webhooks, chat and code hosts"),
-        ("limits", "Known limits"),
+        ("operations", "Operations"),
+        ("administration", "Administration"),
     ],
     &[
-        ("operations", "Operations"),
+        ("rules", "Rules"),
+        ("limits", "Known limits"),
+        ("api", "API"),
         ("settings", "Server settings"),
-        ("administration", "Administration"),
+        ("formats", "Formats"),
         ("security", "Security"),
         ("performance", "Performance"),
     ],
-    &[("api", "API"), ("formats", "Formats"), ("internals", "Internals")],
+    &[("internals", "Internals")],
 ];
 
 #[component]
