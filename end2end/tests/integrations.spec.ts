@@ -27,7 +27,7 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
   await hydrated(page)
   await page.getByRole('link', { name: 'Integrations' }).click()
 
-  await press('Add a connection')
+  await press('Add an integration')
   await press('Webhook')
   await page.getByLabel('Receiver’s URL').fill(`http://127.0.0.1:${(receiver.address() as AddressInfo).port}/quorum`)
   await page.getByLabel('design.created').check()

@@ -47,9 +47,9 @@ pub(super) fn integrations(team: String, first: Connections, is_sample: bool) ->
     };
     let lacks_key = Memo::new(move |_| list.with(|list| list.items.iter().any(|connection| connection.lacks_key)));
     let action = (has_key && !is_sample).then(|| add_menu(page));
-    let about = if is_sample { "The sample team cannot have connections. You can add them in a team of your own." } else { "" };
+    let about = if is_sample { "The sample team cannot have integrations. You can add them in a team of your own." } else { "" };
     view! {
-        <SettingGroup id="integrations" title="Connections" about action>
+        <SettingGroup id="integrations" title="Integrations" about action>
             {move || if lacks_key.get() { Some(missing_key_notice()) } else { (!has_key && !is_sample).then(no_key_notice) }}
             <For each=move || list.get().items key={|connection: &Connection| connection.id} children=row/>
             <Show when=move || list.with(|list| list.items.is_empty())>{what_can_be_connected()}</Show>
@@ -89,7 +89,7 @@ fn add_menu(page: Context) -> AnyView {
         view! { <div role="group" aria-label=name><p aria-hidden="true">{name}</p> {items}</div> }
     };
     view! {
-        <button type="button" class="button compact" popovertarget="add-connection" aria-label="Add a connection">"Add…"</button>
+        <button type="button" class="button compact" popovertarget="add-connection" aria-label="Add an integration">"Add…"</button>
         <div class="menu" id="add-connection" popover="auto">{USES.map(group).collect_view()}</div>
     }
     .into_any()
@@ -98,7 +98,7 @@ fn add_menu(page: Context) -> AnyView {
 fn missing_key_notice() -> AnyView {
     view! {
         <Notice tone=Tone::Warning>
-            <strong>"The server lacks the key that these connections were saved with. "</strong>
+            <strong>"The server lacks the key that these integrations were saved with. "</strong>
             "Ask its operator to put the earlier key back into " <code>"QUORUM_SECRETS_KEY"</code>
             " and restart Quorum. A new key does not open them. Remove them and add them again only if that key is lost for good."
         </Notice>

@@ -15,19 +15,19 @@ pub mod answers;
 pub mod pull_requests;
 
 operations! {
-    /// Lists a team's connections.
+    /// Lists a team's integrations.
     #[derive(ToSchema)]
     ListConnections {
         /// The team's slug
         team: String,
     } -> Connections, rpc: "/rpc/integrations/list", rest: {
         route: Get("/teams/{slug}/hooks"), id: "list_hooks", tag: "hooks",
-        summary: "List a team's webhooks, chat connections and code hosts.",
+        summary: "List a team's integrations: webhooks, chat and code hosts.",
         answer: Answer::json::<Self, HookList>(200, "All of them, oldest first, without their secrets"),
         is_for_admins: true,
     };
 
-    /// Adds a connection. Conflicts: `no-key`, `too-many-connections`.
+    /// Adds an integration. Conflicts: `no-key`, `too-many-connections`.
     #[derive(ToSchema)]
     AddConnection {
         /// The team's slug
@@ -58,12 +58,12 @@ operations! {
         requires_design: bool,
     } -> NewSecret, rpc: "/rpc/integrations/add", rest: {
         route: Post("/teams/{slug}/hooks"), id: "add_hook", tag: "hooks",
-        summary: "Add a webhook, a chat connection or a code host.",
+        summary: "Add an integration: a webhook, a chat or a code host.",
         answer: Answer::json::<Self, HookWithSecret>(201, "The hook, and its secret, which is shown only now"),
         conflicts: Some("`no-key`: the server has no `QUORUM_SECRETS_KEY`; `too-many-connections`: a team can have 20"),
     };
 
-    /// Changes a connection. What is left out stays as it is. A new address or token takes it over. Conflicts: `no-key`.
+    /// Changes an integration. What is left out stays as it is. A new address or token takes it over. Conflicts: `no-key`.
     #[derive(ToSchema)]
     EditConnection {
         /// The team's slug
@@ -102,7 +102,7 @@ operations! {
         conflicts: Some("`no-key`: the server's keys do not open its secrets"),
     };
 
-    /// Removes a connection with its log.
+    /// Removes an integration with its log.
     #[derive(ToSchema)]
     RemoveConnection {
         /// The team's slug
@@ -115,7 +115,7 @@ operations! {
         summary: "Remove a hook with its deliveries.",
     };
 
-    /// Gives a connection another name.
+    /// Gives an integration another name.
     #[derive(ToSchema)]
     RenameConnection {
         /// The team's slug
@@ -131,7 +131,7 @@ operations! {
         summary: "Give a hook another name.",
     };
 
-    /// Makes the caller answer for a connection, so that it outlasts the admin who added it. If it was off for that reason, it is on again.
+    /// Makes the caller responsible for an integration. If it was off because its admin left, it is switched on again.
     #[derive(ToSchema)]
     TakeOverConnection {
         /// The team's slug
@@ -144,7 +144,7 @@ operations! {
         summary: "Answer for a hook from now on, and switch it on if it was off because its admin left.",
     };
 
-    /// Switches a connection on or off. What waits for it is sent once it is on again. Switching on an orphaned one takes it over.
+    /// Switches an integration on or off. What waits for it is sent once it is on again. Switching on an orphaned one takes it over.
     #[derive(ToSchema)]
     SwitchConnection {
         /// The team's slug
@@ -203,7 +203,7 @@ operations! {
         conflicts: Some("`no-key`: the server's keys do not open its secrets"),
     };
 
-    /// Lists a connection's deliveries of the last 30 days, newest first, 50 per page.
+    /// Lists an integration's deliveries of the last 30 days, newest first, 50 per page.
     #[derive(ToSchema)]
     ListDeliveries {
         /// The team's slug

@@ -195,7 +195,7 @@ impl Service {
             tracing::warn!(%error, "a half-loaded sample is not removed yet");
         }
         if let Err(error) = self.switch_off_given_up().await {
-            tracing::warn!(%error, "a failing connection is not switched off yet");
+            tracing::warn!(%error, "a failing integration is not switched off yet");
         }
     }
 

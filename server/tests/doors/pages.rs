@@ -61,7 +61,7 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/settings/{section}", Read, "shows Time zone", |ids| format!("/teams/{}/settings/general", ids.slug)),
         page("/teams/{team}/settings/{section}", Read, "shows Decision record", |ids| format!("/teams/{}/settings/reviews", ids.slug)),
         page("/teams/{team}/settings/{section}", Read, "shows Who can read", |ids| format!("/teams/{}/settings/access", ids.slug)),
-        page("/teams/{team}/settings/{section}", Administer, "shows Connections", |ids| {
+        page("/teams/{team}/settings/{section}", Administer, "shows id=\"integrations\"", |ids| {
             format!("/teams/{}/settings/integrations", ids.slug)
         }),
         // To whoever cannot read the team, it is as if it had just been removed.

@@ -12,7 +12,7 @@ use crate::components::{CallForm, Field, FormError, field_errors};
 const KEPT: &str = "Leave it empty to keep the saved one. Enter it again if you change the host, port or scheme.";
 
 pub(super) fn edit_form(page: Context, connection: &Connection) -> AnyView {
-    let call = page.prompt.call::<EditConnection>("Connection saved.");
+    let call = page.prompt.call::<EditConnection>("Integration saved.");
     let problem = field_errors(move || call.value().get(), &["name", "url", "token", "authorization"]);
     let (fields, name) = (hidden_fields(page.fields(connection.id)), connection.name.clone().unwrap_or_default());
     let credential = match guide(connection.kind).token {
@@ -38,7 +38,7 @@ pub(super) fn edit_form(page: Context, connection: &Connection) -> AnyView {
 
 fn address_hint(Connection { kind, label, .. }: &Connection) -> String {
     let more = match kind.purpose() {
-        Purpose::CodeHost => "Change it if this server has moved. For another server, add a connection.",
+        Purpose::CodeHost => "Change it if this server has moved. For another server, add an integration.",
         _ => "A new address also gets the deliveries that wait.",
     };
     format!("Leave it empty to keep {label}. {more}")

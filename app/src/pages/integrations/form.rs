@@ -15,7 +15,7 @@ pub(super) fn add_form(page: Context, kind: ConnectionKind) -> AnyView {
     match kind.purpose() {
         Purpose::Webhook | Purpose::CodeHost => form_for_secret(page, move |call| connection_form(page, kind, call)),
         Purpose::Channel | Purpose::DirectMessages => {
-            connection_form(page, kind, page.prompt.call("Connection added. Send a test to try it."))
+            connection_form(page, kind, page.prompt.call("Integration added. Send a test to try it."))
         }
     }
 }

@@ -125,7 +125,7 @@ fn ask_to_take_over(page: Context, connection: &Connection) {
         text,
         button: "Take over",
         danger: false,
-        done: "You answer for this connection now.",
+        done: "You are responsible for this integration now.",
         fields: page.fields(connection.id),
     });
 }
@@ -150,7 +150,7 @@ fn menu(page: Context, current: Memo<Connection>, name: &str) -> AnyView {
         text: "Quorum deletes its secrets and its deliveries, including those that still wait. You cannot undo this.",
         button: "Remove",
         danger: true,
-        done: "Connection removed.",
+        done: "Integration removed.",
         fields: page.fields(id),
     };
     let remove = move |_| prompt.confirm::<RemoveConnection>(question.clone());

@@ -9,7 +9,7 @@ use uuid::Uuid;
 
 use crate::rest::{ToSchema, all, enums};
 
-/// A team's connection to a webhook receiver, a chat or a code host.
+/// A team's integration with a webhook receiver, a chat or a code host.
 #[derive(Serialize, ToSchema)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Hook {

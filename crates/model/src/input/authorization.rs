@@ -16,7 +16,7 @@ pub fn check_authorization(kind: ConnectionKind, pasted: &str) -> Result<Option<
     let value = named.map_or(header, |(_, value)| unquote(value));
     let first_word = value.split(' ').next().unwrap_or_default().to_lowercase();
     let mistake = if kind.has_token() {
-        "This kind of connection sends its token in that header."
+        "This kind of integration sends its token in that header."
     } else if value.len() > MAX_HEADER_BYTES {
         "The header can have at most 4,000 characters."
     } else if !value.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ') {

@@ -29,7 +29,7 @@ impl Handle<AddConnection> for Service {
         AddConnection { team, kind, name, url, token, authorization, types, requires_design }: AddConnection,
     ) -> Result<NewSecret> {
         let grant = self.authorize_integrations(caller, &team).await?;
-        require_real_team(&self.db, grant.team, "it cannot have connections").await?;
+        require_real_team(&self.db, grant.team, "it cannot have integrations").await?;
         let name = check_name(&name)?;
         let Address { url, label, .. } = self.check_connection_address(kind, &url)?;
         let types = match kind.purpose() {
@@ -46,7 +46,7 @@ impl Handle<AddConnection> for Service {
         let sealed = self.seal(id, &secrets)?;
         let mut change = self.change_team(grant, TeamLock::Members).await?;
         if db::connections::list(&mut *change.tx, Some(grant.team), None).await?.len() >= MAX_CONNECTIONS {
-            return Err(Error::conflict("too-many-connections", "This team has reached the limit of 20 connections. Remove one first."));
+            return Err(Error::conflict("too-many-connections", "This team has reached the limit of 20 integrations. Remove one first."));
         }
         let (team, added_by, types) = (grant.team, grant.account, types.as_deref());
         let new = NewConnection { id, team, kind, name, added_by, label: &label, secrets: &sealed, types, requires_design };

@@ -14,7 +14,7 @@ use serde_json::json;
 use super::deliveries::CHANNEL_GIVE_UP;
 use super::fields::{check_name, check_token};
 use super::orphans::take_over;
-use super::secrets::{Opened, WRONG_KEY};
+use super::secrets::{CANNOT_DECRYPT, Opened};
 use crate::access::{Grant, has_scope};
 use crate::change::Change;
 use crate::operating::security_events::Action;
@@ -75,7 +75,7 @@ impl Handle<RenewSecret> for Service {
         let (mut change, row) = self.change_connection(caller, &team, connection).await?;
         let Opened { row, mut secrets } = self.require_open(row)?;
         if secrets.signing.is_none() {
-            return Err(Error::conflict("no-secret", "This kind of connection has no signing secret."));
+            return Err(Error::conflict("no-secret", "This kind of integration has no signing secret."));
         }
         secrets.renew(change.at);
         db::connections::update_secrets(&mut change.tx, connection, &self.seal(connection, &secrets)?).await?;
@@ -109,7 +109,7 @@ impl Service {
 
     pub(super) async fn find_connection(&self, caller: &Caller, team: &str, id: ConnectionId) -> Result<ConnectionRow> {
         let team = self.authorize_integrations(caller, team).await?.team;
-        db::connections::list(&self.db, Some(team), Some(id)).await?.pop().ok_or_else(|| Error::not_found("connection"))
+        db::connections::list(&self.db, Some(team), Some(id)).await?.pop().ok_or_else(|| Error::not_found("integration"))
     }
 
     pub(super) async fn change_connection(&self, caller: &Caller, team: &str, id: ConnectionId) -> Result<(Change, ConnectionRow)> {
@@ -119,7 +119,7 @@ impl Service {
     }
 
     pub(super) fn require_open(&self, row: ConnectionRow) -> Result<Opened> {
-        self.open(row).ok_or_else(|| Error::conflict("no-key", WRONG_KEY))
+        self.open(row).ok_or_else(|| Error::conflict("no-key", CANNOT_DECRYPT))
     }
 
     pub(super) fn describe_connection(&self, row: ConnectionRow) -> Connection {
@@ -153,7 +153,7 @@ pub(super) async fn catch_up(change: &mut Change, row: &ConnectionRow) -> Result
     match row.kind.purpose() {
         Purpose::Webhook => db::deliveries::revive_failed(&mut change.tx, row.id).await?,
         Purpose::Channel => {
-            let why = "It was over an hour old when the connection was switched on.";
+            let why = "It was over an hour old when the integration was switched on.";
             let waits_since = row.orphaned_at.filter(|_| row.is_broken);
             db::deliveries::give_up_before(&mut change.tx, row.id, waits_since.unwrap_or(change.at) - CHANNEL_GIVE_UP, why).await?;
             if waits_since.is_some() {
@@ -167,7 +167,7 @@ pub(super) async fn catch_up(change: &mut Change, row: &ConnectionRow) -> Result
 }
 
 pub(super) async fn find(change: &mut Change, id: ConnectionId) -> Result<ConnectionRow> {
-    db::connections::list(&mut *change.tx, Some(change.by.team), Some(id)).await?.pop().ok_or_else(|| Error::not_found("connection"))
+    db::connections::list(&mut *change.tx, Some(change.by.team), Some(id)).await?.pop().ok_or_else(|| Error::not_found("integration"))
 }
 
 pub(super) async fn commit(mut change: Change, row: &ConnectionRow, deed: (Action, &str)) -> Result<()> {

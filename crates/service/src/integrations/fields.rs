@@ -79,7 +79,7 @@ pub(super) fn check_name(name: &str) -> Result<Option<&str>> {
 
 pub(super) fn check_token(kind: ConnectionKind, token: &str) -> Result<String> {
     if !kind.has_token() {
-        return Err(Error::invalid("token", "This kind of connection has no token."));
+        return Err(Error::invalid("token", "This kind of integration has no token."));
     }
     let token = token.trim();
     if token.is_empty() || token.len() > MAX_TOKEN_BYTES || !token.bytes().all(|byte| byte.is_ascii_graphic()) {

@@ -63,8 +63,8 @@ impl Service {
         let name = format!("{} to {}", row.kind.title(), row.label);
         change.log(Action::ConnectionChanged, None, &format!("{name} in {} is switched off", row.slug));
         change.commit().await?;
-        let text = format!("Quorum has switched off a connection of the team {}: {name}. {why}\n\nSwitch it on again at", row.slug);
-        self.tell_admins(row, "Quorum has switched off one of your team’s connections", &text).await
+        let text = format!("Quorum has switched off an integration of the team {}: {name}. {why}\n\nSwitch it on again at", row.slug);
+        self.tell_admins(row, "Quorum has switched off one of your team’s integrations", &text).await
     }
 
     /// Sends the team's admins a text that leads up to the address of its connections' page.

@@ -38,7 +38,7 @@ impl Service {
         if teams.is_empty() {
             return Ok(());
         }
-        change.log(Action::ConnectionChanged, None, &format!("A missing key has switched off {} of the teams’ connections", teams.len()));
+        change.log(Action::ConnectionChanged, None, &format!("A missing key has switched off {} of the teams’ integrations", teams.len()));
         change.commit().await?;
         let text = format!(
             "Quorum at {} lacks a key for secrets, so it has switched off the webhooks, chat and code hosts that need it. Events wait \
@@ -46,7 +46,7 @@ impl Service {
             self.config.links.page("/"),
         );
         for address in db::connections::list_key_addresses(&self.db, &teams).await? {
-            self.queue_notice(&address, "Quorum’s connections are off, because a key is missing", &text).await;
+            self.queue_notice(&address, "Quorum’s integrations are off, because a key is missing", &text).await;
         }
         Ok(())
     }

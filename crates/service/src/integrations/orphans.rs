@@ -44,11 +44,11 @@ impl Service {
         }
         change.commit().await?;
         let text = format!(
-            "The admin who answered for these connections of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
+            "The admin responsible for these integrations of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
              Check where each leads, and take it over or remove it at",
             lines.join("\n\n"),
         );
-        self.tell_admins(first, "A connection of your team needs another admin", &text).await
+        self.tell_admins(first, "An integration of your team needs another admin", &text).await
     }
 }
 

@@ -15,6 +15,10 @@ const OVERLAP: Duration = Duration::hours(24);
 
 pub(crate) const NO_KEY: &str = "This server has no key for secrets. Its operator must set QUORUM_SECRETS_KEY.";
 
+/// What a caller is told in place of [`WRONG_KEY`], whose words are stored and so cannot change.
+pub(crate) const CANNOT_DECRYPT: &str = "This integration’s secrets were encrypted with a key that this server does not have. \
+    Put that key into QUORUM_SECRETS_KEY, or add the integration again.";
+
 /// The serde names are stored.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Secrets {

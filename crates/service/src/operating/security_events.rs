@@ -129,10 +129,10 @@ actions! {
         TeamDeleted "team_deleted" "Team deleted",
         TeamRestored "team_restored" "Deletion of a team undone",
         TeamPurged "team_purged" "Deleted team removed for good",
-        ConnectionAdded "connection_added" "Connection added",
-        ConnectionChanged "connection_changed" "Connection changed",
-        ConnectionMoved "connection_moved" "Connection moved to another host",
-        ConnectionRemoved "connection_removed" "Connection removed",
+        ConnectionAdded "connection_added" "Integration added",
+        ConnectionChanged "connection_changed" "Integration changed",
+        ConnectionMoved "connection_moved" "Integration moved to another host",
+        ConnectionRemoved "connection_removed" "Integration removed",
         PictureRemoved "picture_removed" "Picture removed",
     }
 }

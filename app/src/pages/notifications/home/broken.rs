@@ -14,13 +14,13 @@ pub(super) fn notice(home: Refetchable<Home>) -> AnyView {
     on_success(keep_off.value().into(), move |()| home.refetch());
     let one = move |BrokenConnection { id, team, team_name, kind, label, name, is_on, is_orphaned, lacks_key }| {
         let trouble = match (is_on, is_orphaned) {
-            (true, true) => "needs an admin to take over a connection of",
+            (true, true) => "needs an admin to take over an integration of",
             (true, false) => "cannot set a pull request’s status for",
-            (false, _) => "has switched off a connection of",
+            (false, _) => "has switched off an integration of",
         };
         let name = name.unwrap_or_else(|| format!("{} at {label}", kind.title()));
         let text = if lacks_key {
-            format!("Connections of {team_name} are off, because the server lacks their key for secrets.")
+            format!("The integrations of {team_name} are off, because the server lacks the key that encrypted their secrets.")
         } else {
             format!("Quorum {trouble} {team_name}: {name}.")
         };

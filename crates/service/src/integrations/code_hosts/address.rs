@@ -26,7 +26,7 @@ pub fn address(kind: ConnectionKind, pasted: &str) -> Result<String> {
     };
     match known {
         Some((known, address)) if known == kind => Ok(address),
-        Some((known, _)) => Err(Error::invalid("url", format!("For this address, add the connection as “{}”.", known.title()))),
+        Some((known, _)) => Err(Error::invalid("url", format!("For this address, add the integration as “{}”.", known.title()))),
         None => {
             let api = api_path(kind);
             let below = url.path().split_once(api).map_or("", |(below, _)| below);

@@ -12,7 +12,7 @@ use super::event::{self, Event};
 use super::header;
 use super::signature::is_signed;
 use crate::blocking::run_cpu;
-use crate::integrations::secrets::{Opened, WRONG_KEY};
+use crate::integrations::secrets::{CANNOT_DECRYPT, Opened};
 use crate::{Error, Result, Service};
 
 const WRONG_SECRET: &str = "The signature is missing or wrong. Give this webhook the secret that Quorum showed, or renew it there.";
@@ -67,7 +67,7 @@ impl Service {
         let unknown = || Error::missing("No code host is connected at this address. Copy it from the team’s Integrations page.");
         let id = ConnectionId(id.parse().map_err(|_| unknown())?);
         let row = db::connections::list(&self.db, None, Some(id)).await?.pop().filter(|row| row.kind.purpose() == Purpose::CodeHost);
-        self.open(row.ok_or_else(unknown)?).ok_or_else(|| Error::unavailable(WRONG_KEY))
+        self.open(row.ok_or_else(unknown)?).ok_or_else(|| Error::unavailable(CANNOT_DECRYPT))
     }
 }
 

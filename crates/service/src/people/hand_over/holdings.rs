@@ -97,7 +97,7 @@ impl Service {
             rows.iter().filter(|row| row.keeper() == Some(account)).partition(|row| row.kind.purpose() == Purpose::CodeHost);
         Ok(sentences([
             (
-                "Once they have left, these connections are off until an admin takes them over under Integrations: {}.",
+                "Once they have left, these integrations are off until an admin takes them over under Integrations: {}.",
                 others.into_iter().map(name).collect(),
             ),
             (
