@@ -100,7 +100,7 @@ fn missing_key_notice() -> AnyView {
         <Notice tone=Tone::Warning>
             <strong>"The server lacks the key that these integrations were saved with. "</strong>
             "Ask its operator to put the earlier key back into " <code>"QUORUM_SECRETS_KEY"</code>
-            " and restart Quorum. A new key does not open them. Remove them and add them again only if that key is lost for good."
+            " and restart Quorum. A new key cannot decrypt them. Remove them and add them again only if that key is lost for good."
         </Notice>
     }
     .into_any()

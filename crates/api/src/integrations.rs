@@ -99,7 +99,7 @@ operations! {
         route: Patch("/teams/{slug}/hooks/{connection}"), id: "edit_hook", tag: "hooks",
         summary: "Change a hook. What is left out stays as it is.",
         answer: Answer::json::<Self, Hook>(200, "The hook as it is now"),
-        conflicts: Some("`no-key`: the server's keys do not open its secrets"),
+        conflicts: Some("`no-key`: the server's keys cannot decrypt its secrets"),
     };
 
     /// Removes an integration with its log.
@@ -141,7 +141,7 @@ operations! {
         connection: ConnectionId,
     } -> (), rpc: "/rpc/integrations/take_over", rest: {
         route: Post("/teams/{slug}/hooks/{connection}/take-over"), id: "take_over_hook", tag: "hooks",
-        summary: "Answer for a hook from now on, and switch it on if it was off because its admin left.",
+        summary: "Become responsible for a hook, and switch it on if it was off because its admin left.",
     };
 
     /// Switches an integration on or off. What waits for it is sent once it is on again. Switching on an orphaned one takes it over.
@@ -170,7 +170,7 @@ operations! {
         route: Post("/teams/{slug}/hooks/{connection}/renew"), id: "renew_hook_secret", tag: "hooks",
         summary: "Give a webhook or a code host a new secret. The old one works for another 24 hours.",
         answer: Answer::json::<Self, HookWithSecret>(200, "The hook, and its new secret, which is shown only now"),
-        conflicts: Some("`no-key`: the server's keys do not open its secrets; `no-secret`: chat has no signing secret"),
+        conflicts: Some("`no-key`: the server's keys cannot decrypt its secrets; `no-secret`: chat has no signing secret"),
     };
 
     /// Gives a bot or a code host another token, and so takes it over. Conflicts: `no-key`.
@@ -185,7 +185,7 @@ operations! {
     } -> (), rpc: "/rpc/integrations/replace_token", rest: {
         route: Post("/teams/{slug}/hooks/{connection}/token"), id: "replace_hook_token", tag: "hooks",
         summary: "Give a bot or a code host another token.",
-        conflicts: Some("`no-key`: the server's keys do not open its secrets"),
+        conflicts: Some("`no-key`: the server's keys cannot decrypt its secrets"),
     };
 
     /// Sends a test now, and returns its line of the log, which says why it failed if it did. Conflicts: `no-key`.
@@ -200,7 +200,7 @@ operations! {
         route: Post("/teams/{slug}/hooks/{connection}/test"), id: "test_hook", tag: "hooks",
         summary: "Send a test, and wait for its result.",
         answer: Answer::json::<Self, HookDelivery>(200, "The test's delivery, also if it failed: see `state` and `outcome`"),
-        conflicts: Some("`no-key`: the server's keys do not open its secrets"),
+        conflicts: Some("`no-key`: the server's keys cannot decrypt its secrets"),
     };
 
     /// Lists an integration's deliveries of the last 30 days, newest first, 50 per page.

@@ -89,7 +89,7 @@ fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, le
     let pictures = check_addresses(files, path, &facts, &mut warnings);
     let ((number, name), verdict) = (series.number(path, stem, &facts), states::decide(path, stem, &facts));
     if let Some(year) = series.in_name(stem).filter(|found| found.number > 0 && number.is_none() && action == Action::Create) {
-        warnings.push(format!("{} was taken for a year, not for its number.", year.number));
+        warnings.push(format!("{} in the file name was read as a year, not as the design's number.", year.number));
     }
     let title = titles::choose(&facts.titles, stem, number, name.as_deref(), lead);
     warnings.extend(number.and_then(|number| titles::warn_of_other_number(&title, number)));

@@ -159,6 +159,6 @@ impl Checker<'_> {
         let (model, seen, Pair { observed, designed }) = (self.model, self.seen, pair);
         let is_used = seen.parts.iter().any(|part| model.components.iter().any(|component| pair.joins_part(part, component)))
             || seen.entries.iter().any(|entry| model.flows.iter().any(|flow| pair.joins_entry(seen, entry, flow)));
-        (!is_used).then(|| format!("--same pairs nothing: “{observed}” must be in the observed file, and “{designed}” in the design."))
+        (!is_used).then(|| format!("--same matches nothing: “{observed}” must be in the observed file, and “{designed}” in the design."))
     }
 }

@@ -32,7 +32,9 @@ impl fmt::Display for ReadError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::OtherKind => write!(out, "It is another kind of file. Give {EXPECTED}."),
-            Self::Compressed(format) => write!(out, "It is compressed with {format}. Unpack it first, or into a pipe to “-”."),
+            Self::Compressed(format) => {
+                write!(out, "It is compressed with {format}. Unpack it first, or pipe the unpacked data in and give “-” as the file.")
+            }
             Self::Utf16 => out.write_str("It is written in UTF-16. Save it as UTF-8; in PowerShell, with “Out-File -Encoding utf8”."),
             Self::Binary => write!(out, "It is binary, as OTLP's Protobuf is. Give {EXPECTED}."),
             Self::OwnFormat(tracer) => write!(out, "It has traces in {tracer}'s own format. Give {EXPECTED}."),

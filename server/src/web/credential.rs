@@ -39,7 +39,7 @@ pub fn bearer(headers: &HeaderMap) -> Option<&str> {
 pub async fn token_caller(service: &Service, secret: &str) -> Result<Caller, Problem> {
     let result = service.token_caller(secret).await;
     if result == Err(AppError::SignedOut.into()) && service.is_token_asleep(secret).await? {
-        let detail = "This token is asleep, because passwords are off and its owner has not used the company sign-in in the last seven \
+        let detail = "This token is paused, because passwords are off and its owner has not used the company sign-in in the last seven \
                       days. It works again as soon as they sign in to Quorum that way.";
         return Err(Problem::http(StatusCode::UNAUTHORIZED, "signed-out", detail));
     }

@@ -45,7 +45,7 @@ async fn submit(State(state): State<AppState>, Path(link): Path<String>, request
     let form = to_bytes(request.into_body(), usize::MAX).await.unwrap_or_default();
     let done = match serde_urlencoded::from_bytes::<GuestAction>(&form) {
         Ok(action) => state.service.act_as_guest(&link, &cookie, action, &client).await.map_err(AppError::from),
-        Err(_) => Err(AppError::invalid("", "This form could not be read.")),
+        Err(_) => Err(AppError::invalid("", "This form could not be read. Reload the page and try again.")),
     };
     match done {
         // The link has been found, so it is URL-safe.

@@ -183,7 +183,7 @@ async fn a_sleeping_token_is_told_how_to_wake_it_and_a_revoked_one_is_not(db: Pg
             let request = server.browser().request_without_origin(method, path).bearer_auth(&token).header("accept", "text/markdown");
             let answer = TestResponse::send(request).await;
             assert_eq!((answer.status, answer.problem_code().as_str(), answer.header("www-authenticate")), (401, "signed-out", "Bearer"));
-            assert_eq!((answer.text.contains("asleep"), answer.text.contains("revoked")), (is_asleep, !is_asleep), "{path}");
+            assert_eq!((answer.text.contains("paused"), answer.text.contains("revoked")), (is_asleep, !is_asleep), "{path}");
         }
         olive.rpc("operator/revoke_tokens", &[("account", &ada.account.to_string())]).await.assert_ok();
     }

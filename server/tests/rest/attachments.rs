@@ -27,7 +27,7 @@ async fn linked_files_come_along_later_too_and_come_out_again(db: PgPool) {
     laptop.write("old/adr/1-books.md", TEXT);
     laptop.write("old/adr/2-cache.md", "# Cache\n\n![No picture](<../papers/a b.pdf>)\n");
     laptop.write("old/README.md", "# Decisions\n\n[Paper](papers/a%20b.pdf)\n");
-    assert!(laptop.run(0, &IMPORT).await.contains("do not come along"));
+    assert!(laptop.run(0, &IMPORT).await.contains("Links to files that are not imported"));
     let files =
         [("papers/a b.pdf", b"%PDF-1.4\r\n\0".repeat(20_000)), ("adr/big.png", picture(7)), ("adr/d.svg", b"<svg><script/></svg>".into())];
     for (path, bytes) in &files {

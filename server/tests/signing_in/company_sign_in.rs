@@ -94,7 +94,10 @@ async fn one_providers_answer_is_refused_at_the_address_of_another(db: PgPool) {
 
     let back = acme.approve(&acme.begin(&browser, "").await, &claims("ada", json!({})));
     assert_eq!(browser.get(&format!("{back}&iss={}", partner.issuer)).await.status, 403);
-    assert_eq!((company.problem().await.as_str(), browser.signed_in_name().await), ("Another issuer answered.", None));
+    assert_eq!(
+        (company.problem().await.as_str(), browser.signed_in_name().await),
+        ("The response came from a different issuer than the one that is set up.", None)
+    );
 }
 
 #[testkit::test]

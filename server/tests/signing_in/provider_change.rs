@@ -75,7 +75,7 @@ async fn the_command_links_a_list_wholly_or_not_at_all_and_only_when_told_to(db:
     };
     let list = "email,sub\nada@example.org,1\nBo@example.org,2\n";
     assert!(run(list, "").await.unwrap_err().contains("--yes"));
-    assert!(run("ada@example.org,1\nbo@example.org,1\n", " --yes").await.unwrap_err().contains("opens the account of ada@"));
+    assert!(run("ada@example.org,1\nbo@example.org,1\n", " --yes").await.unwrap_err().contains("is already linked to the account of ada@"));
     assert_eq!((server.count_rows("identities").await, count_marked(server).await), (2, 0));
 
     assert!(run(list, " --yes").await.unwrap().ends_with("Linked 2 accounts."));

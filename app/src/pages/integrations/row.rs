@@ -112,12 +112,14 @@ fn ask_to_take_over(page: Context, connection: &Connection) {
     let text = match connection.kind.purpose() {
         Purpose::Webhook => {
             "Take it over only if you know who reads at this address. It also gets the events that have waited. \
-            Renew its secret afterwards if a leaver knows it."
+            Renew its secret afterwards if someone who has left knows it."
         }
         Purpose::Channel => "Take it over only if you know who reads this channel. It also gets the messages that have waited.",
-        Purpose::DirectMessages => "Take it over only if the bot is in your team’s own chat. Replace its token if a leaver knows it.",
+        Purpose::DirectMessages => {
+            "Take it over only if the bot is in your team’s own chat. Replace its token if someone who has left knows it."
+        }
         Purpose::CodeHost => {
-            "Take it over only if this is your team’s code host. Replace its token and renew its secret if a leaver knows them."
+            "Take it over only if this is your team’s code host. Replace its token and renew its secret if someone who has left knows them."
         }
     };
     page.prompt.confirm::<TakeOverConnection>(Question {

@@ -21,10 +21,10 @@ pub struct Hook {
     /// The name of the admin who added it. Null if that is not known.
     added_by: Option<String>,
     added_by_id: Option<Uuid>,
-    /// The name of the admin who answers for it in their place.
+    /// The name of the admin who has taken it over.
     taken_over_by: Option<String>,
     taken_over_by_id: Option<Uuid>,
-    /// Whether the admin who answers for it has left, is suspended or is no longer an admin. Only a code host stays on then.
+    /// Whether the admin responsible for it has left, is suspended or is no longer an admin. Only a code host stays on then.
     orphaned: bool,
     /// The part of its address that is no secret.
     label: String,
@@ -88,7 +88,7 @@ impl From<Connections> for HookList {
 #[derive(Serialize, ToSchema)]
 pub struct HookWithSecret {
     hook: Hook,
-    /// What signs its webhooks. Null for chat, and in an answer that is repeated for an `Idempotency-Key`: renew it then.
+    /// What signs its webhooks. Null for chat, and in a response that is repeated for an `Idempotency-Key`: renew it then.
     secret: Option<String>,
 }
 

@@ -108,5 +108,5 @@ fn warn(row: &mut Row, facts: &Facts, files: &Files<'_>) {
     };
     // `[Ada](@ada)` and `[Ada](ada@example.org)` name people, and led nowhere before either.
     let broken = facts.links.iter().filter(|address| !address.contains('@') && !is_there(address));
-    row.warnings.extend(list_addresses("Links to files that do not come along", broken));
+    row.warnings.extend(list_addresses("Links to files that are not imported", broken));
 }

@@ -69,7 +69,7 @@ fn role<'a>(files: &Files<'a>, entry: &'a Entry, owner: Option<&'a str>) -> Opti
     let (own, lower) = (stem(name(path)), stem(name(path)).to_lowercase());
     if FileKind::of(path) == FileKind::Yaml {
         let parent = owner.filter(|_| file_path::is_safe(path) && facts.status.is_some())?;
-        return other("It is a side file.", Some(parent));
+        return other("It holds the metadata of a design.", Some(parent));
     }
     if !name(path).contains('.') && numbered(own).is_none() {
         return None;
@@ -77,7 +77,7 @@ fn role<'a>(files: &Files<'a>, entry: &'a Entry, owner: Option<&'a str>) -> Opti
     match owner {
         _ if facts.text_hash.is_empty() => Some(Role::Unusable(facts.warnings.concat())),
         _ if !file_path::is_safe(path) => Some(Role::Unusable("It is in a hidden folder, or its path is not allowed.".into())),
-        _ if facts.is_generated => Some(Role::Unusable("An export wrote it, as an index or a decision.".into())),
+        _ if facts.is_generated => Some(Role::Unusable("It is an index or a decision record that an export wrote.".into())),
         _ if is_template(path) => other("It is a template.", None),
         None if is_unfilled(own, facts) => other("It is a template: its title is a placeholder.", None),
         Some(owner) if owner == path => Some(Role::Design { stem: name(folder(path)), side: side_file(files, folder(path)) }),

@@ -55,7 +55,7 @@ pub fn decide(path: &str, stem: &str, facts: &Facts) -> Verdict {
         return guessed(Proposed, &word, &format!("Guessed from {source} and {}.", other.source));
     }
     let guess = match clues.iter().find(|other| other.contradicts(chosen.state())) {
-        _ if is_field && reading.state.is_none() => Some(format!("Guessed: {source} is not a known one.")),
+        _ if is_field && reading.state.is_none() => Some(format!("Guessed: {source} is not one that Quorum knows.")),
         Some(other) => Some(format!("Guessed from {source}, despite {}.", other.source)),
         None => (!is_field || !reading.is_plain).then(|| format!("Guessed from {source}.")),
     };

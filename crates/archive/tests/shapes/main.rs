@@ -70,7 +70,7 @@ fn a_numbered_folder_is_one_design_with_its_side_file_and_appendices() {
     );
     assert_eq!((design.date.as_deref(), &*design.authors[0].name), (Some("2023-02-01"), "@ada"));
     assert_eq!(design.pictures["img/a b.png"].path, "net/38-proxy/img/a b.png");
-    assert_eq!(design.warnings, ["Missing pictures: b.png.", "Links to files that do not come along: gone.md."]);
+    assert_eq!(design.warnings, ["Missing pictures: b.png.", "Links to files that are not imported: gone.md."]);
     assert_eq!(row(&all, "net/38-proxy/notes.md").parent.as_ref(), Some(&design.path));
     assert!(all.iter().all(|row| row.action == Action::Create || !row.why.is_empty()));
 }

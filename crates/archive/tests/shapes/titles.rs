@@ -70,7 +70,7 @@ fn a_year_is_only_a_number_where_the_others_reach_it() {
     for (text, title) in [("Text.", "2027 roadmap"), ("# 2027: Our plans", "2027: Our plans")] {
         let found = rows(&[("2027-roadmap.md", text)]).remove(0);
         assert_eq!((found.number, &*found.title), (Some(1), title));
-        assert_eq!(found.warnings, ["2027 was taken for a year, not for its number."]);
+        assert_eq!(found.warnings, ["2027 in the file name was read as a year, not as the design's number."]);
     }
 }
 

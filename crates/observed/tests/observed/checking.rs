@@ -56,7 +56,7 @@ fn names_are_paired_by_spelling_label_or_option() {
     let design = "service post \"Mailer\"; front -> Cart-Service; Cart-Service -> post";
     assert_eq!(check(design, LIST, &[]).unpaired_names, ["web"]);
     assert!(check(design, LIST, &["web=front"]).passes());
-    assert!(check(design, LIST, &["web=frnt"]).notes[0].starts_with("--same pairs nothing"));
+    assert!(check(design, LIST, &["web=frnt"]).notes[0].starts_with("--same matches nothing"));
     assert!(check("web -> balancer; balancer -> cart; cart -> mailer", LIST, &["cart=cart", "cart=balancer"]).passes());
     assert!("web=".parse::<Pair>().is_err());
 }

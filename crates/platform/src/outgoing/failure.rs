@@ -60,7 +60,7 @@ impl Failure {
             Self::ProxyUnreachable => "This server's proxy cannot be reached. Ask the operator to check QUORUM_OUTGOING_PROXY.".into(),
             Self::ProxyPassword => "This server's proxy wants another password. Ask the operator to check QUORUM_OUTGOING_PROXY.".into(),
             Self::ProxyRefused => format!("This server's proxy did not connect to {host}. Check the name, or ask the operator."),
-            Self::Broken => format!("{host} closed the connection, or its answer was not HTTP."),
+            Self::Broken => format!("{host} closed the connection, or its response was not HTTP."),
         }
     }
 }

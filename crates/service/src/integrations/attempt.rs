@@ -46,7 +46,9 @@ impl Outcome {
 impl Service {
     /// Sends a request to an address that a team has chosen. An error is a failed attempt.
     pub(crate) async fn send_out(&self, request: http::Result<Request<Vec<u8>>>) -> Result<Response<Vec<u8>>, Outcome> {
-        let request = request.map_err(|_| Outcome::Refused("Its address or token cannot be put into a request.".into()))?;
+        let request = request.map_err(|_| {
+            Outcome::Refused("The integration’s URL or token is not valid in an HTTP request. Enter it again under Edit.".into())
+        })?;
         self.integrations.client.send(request).await.map_err(Outcome::failed)
     }
 

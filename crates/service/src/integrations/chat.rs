@@ -44,7 +44,7 @@ impl Service {
         Ok(match db::direct_messages::find_address(&self.db, caller.account).await? {
             Some(email) => self.write_to(chat, &email, &[self.test_message(chat)]).await,
             None => Outcome::Refused(
-                "The test goes to you, and a bot finds people only by a confirmed address. Settings says how to confirm yours.".into(),
+                "The test goes to you, and a bot finds people only by a confirmed address. Confirm your e-mail address in Settings.".into(),
             ),
         })
     }

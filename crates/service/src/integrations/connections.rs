@@ -102,7 +102,7 @@ impl Service {
     pub(super) async fn authorize_integrations(&self, caller: &Caller, team: &str) -> Result<Grant> {
         let grant = self.authorize_team(caller, team, Permission::Administer).await?;
         if !has_scope(caller, Scope::Admin) {
-            return Err(Error::forbidden("This token cannot manage hooks. This needs the “admin” scope."));
+            return Err(Error::forbidden("This token cannot manage integrations. This needs the “admin” scope."));
         }
         Ok(grant)
     }

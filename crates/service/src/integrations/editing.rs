@@ -72,7 +72,10 @@ impl Service {
             secrets.token = check_token(row.kind, &edit.token)?;
             record(change, row, (Action::ConnectionChanged, "given a new token"));
         } else if row.kind.has_token() && secrets.token.is_empty() {
-            return Err(Error::invalid("token", "Enter a token for the new address. The saved one goes to no other host, port or scheme."));
+            return Err(Error::invalid(
+                "token",
+                "Enter a token for the new address. Quorum does not send the saved token to another host, port or scheme.",
+            ));
         }
         if let Some(header) = check_authorization(row.kind, &edit.authorization)? {
             secrets.authorization = Some(header);

@@ -26,7 +26,7 @@ impl Service {
         // Chat and e-mail programs put these around an address.
         let pasted = pasted.trim().trim_matches(['<', '>', '"', '\'', '`']);
         if pasted.contains('…') {
-            return Err(Error::invalid("url", "This address is shortened with “…”. Enter the whole one."));
+            return Err(Error::invalid("url", "This address is shortened with “…”. Enter the full address."));
         }
         let url = match kind.purpose() {
             Purpose::Webhook => parse_address(pasted)?.into(),
@@ -48,7 +48,7 @@ pub(super) fn parse_address(address: &str) -> Result<Url> {
     let mut url = url.ok_or_else(|| refuse("Enter the whole address and nothing else, such as https://example.org/hook."))?;
     if !url.username().is_empty() || url.password().is_some() {
         return Err(refuse(
-            "Leave the user name and password out of the address. A webhook or a channel can have an Authorization header.",
+            "Leave the user name and password out of the address. For a webhook or a channel, use the Authorization header instead.",
         ));
     }
     url.set_fragment(None);

@@ -71,9 +71,9 @@ impl Service {
 /// Tells an operator why these keys do not open some connections, and what to do.
 pub fn explain_missing_key(keys: &Keys) -> String {
     let cause = if keys.is_set() {
-        "QUORUM_SECRETS_KEY is not the key that sealed their secrets. Add the earlier key to it, as in CURRENT,EARLIER,"
+        "QUORUM_SECRETS_KEY is not the key that encrypted their secrets. Add the earlier key to it, as in CURRENT,EARLIER,"
     } else {
-        "QUORUM_SECRETS_KEY is not set, and a new key would not open their secrets. Set it to the earlier key"
+        "QUORUM_SECRETS_KEY is not set, and a new key cannot decrypt their secrets. Set it to the earlier key"
     };
     format!(
         "{cause} and restart; they then come back on by themselves. If that key is lost for good, admins must add them again under a new one."

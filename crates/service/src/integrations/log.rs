@@ -55,7 +55,11 @@ impl Handle<TestConnection> for Service {
 impl Handle<ListDeliveries> for Service {
     async fn handle(&self, caller: &Caller, ListDeliveries { team, connection, after }: ListDeliveries) -> Result<Page<Delivery>> {
         self.find_connection(caller, &team, connection).await?;
-        let before = after.map(|after| after.parse().map_err(|_| Error::invalid("after", "This is not a valid cursor."))).transpose()?;
+        let before = after
+            .map(|after| {
+                after.parse().map_err(|_| Error::invalid("after", "This cursor is not valid. Leave it out to start from the first page."))
+            })
+            .transpose()?;
         let rows = db::deliveries::list(&self.db, connection, before, PAGE_SIZE + 1).await?;
         let (rows, next) = keyset::page(rows, PAGE_SIZE, |(nth, _)| nth.to_string());
         Ok(Page { items: rows.into_iter().map(|(_, delivery)| delivery).collect(), next })

@@ -45,7 +45,7 @@ impl Service {
         change.commit().await?;
         let text = format!(
             "The admin responsible for these integrations of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
-             Check where each leads, and take it over or remove it at",
+             Check where each integration sends its data, then take it over or remove it at",
             lines.join("\n\n"),
         );
         self.tell_admins(first, "An integration of your team needs another admin", &text).await

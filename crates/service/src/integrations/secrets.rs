@@ -13,7 +13,7 @@ use crate::{Error, Result, Service};
 /// How long the earlier signing secret works beside a new one, so that the other side can change over.
 const OVERLAP: Duration = Duration::hours(24);
 
-pub(crate) const NO_KEY: &str = "This server has no key for secrets. Its operator must set QUORUM_SECRETS_KEY.";
+pub(crate) const NO_KEY: &str = "This server has no key to encrypt secrets with. Its operator must set QUORUM_SECRETS_KEY.";
 
 /// What a caller is told in place of [`WRONG_KEY`], whose words are stored and so cannot change.
 pub(crate) const CANNOT_DECRYPT: &str = "This integration’s secrets were encrypted with a key that this server does not have. \

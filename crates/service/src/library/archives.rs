@@ -41,7 +41,9 @@ impl Handle<PlanImport> for Service {
         let grant = self.authorize_team(caller, &team, Permission::Propose).await?;
         let is_too_deep = |path: &str| path.len() > 4_096 || path.matches('/').count() > model::file_path::MAX_DEPTH;
         if entries.len() > archive::MAX_ENTRIES || entries.iter().any(|entry| is_too_deep(&entry.path)) {
-            return Err(Error::too_large("An archive can have 50,000 files in folders up to 32 deep. Import a part of it."));
+            return Err(Error::too_large(
+                "An archive can have at most 50,000 files, in folders at most 32 levels deep. Import a part of it.",
+            ));
         }
         let inventory = self.load_inventory(caller, grant, None).await?;
         run_cpu(entries.len() * 1_000, move || {

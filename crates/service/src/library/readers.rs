@@ -51,7 +51,10 @@ impl Handle<RestrictToParticipants> for Service {
         let others = db::participants::list(&mut *change.tx, design).await?.into_iter().filter_map(|one| one.person.id);
         let readers: Vec<AccountId> = others.filter(|account| *account != caller.account).chain([caller.account]).collect();
         if readers.len() > MAX_READERS {
-            return Err(Error::conflict("too-many-readers", "More than 100 people take part, which is the limit for a restricted design."));
+            return Err(Error::conflict(
+                "too-many-readers",
+                "This design cannot be restricted: more than 100 people take part in it, and the limit is 100 readers.",
+            ));
         }
         set_readers(change, design, Some(readers), (&team, number)).await
     }
@@ -75,7 +78,10 @@ impl Handle<RemoveReader> for Service {
         let Reader { name, .. } = find(&mut change, design, reader).await?;
         let account = db::readers::delete(&mut change.tx, reader).await?;
         if db::access::role_in_team(&mut *change.tx, change.by.team, Some(design), caller.account).await?.is_none() {
-            return Err(Error::conflict("oneself", "You could no longer read this design. Ask another reader to do this."));
+            return Err(Error::conflict(
+                "oneself",
+                "This change would remove your own access to the design. Ask another reader to make it.",
+            ));
         }
         log_reader(&mut change, Action::ReaderRemoved, (account, &name), (&team, number));
         change.record(design, &Event::ReaderChanged { name, account, reads: false });
@@ -112,7 +118,7 @@ impl Handle<ListStoredAccess> for Service {
     async fn handle(&self, caller: &Caller, ListStoredAccess { subjects }: ListStoredAccess) -> Result<Vec<StoredAccess>> {
         require_session(caller)?;
         if subjects.len() > MAX_STORED_SUBJECTS {
-            return Err(Error::invalid("subjects", "Ask about at most 500 at a time."));
+            return Err(Error::invalid("subjects", "Ask about at most 500 texts in one request."));
         }
         Ok(db::stored::list_access(&self.db, caller.account, &subjects).await?)
     }

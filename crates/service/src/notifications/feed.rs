@@ -56,9 +56,9 @@ impl Service {
         let cursor = match after.as_deref() {
             None => Cursor::Oldest,
             Some("latest") => Cursor::Latest,
-            Some(position) => {
-                Cursor::After(position.parse().map_err(|_| Error::invalid("after", "Use the `next` of a page, or `latest`."))?)
-            }
+            Some(position) => Cursor::After(
+                position.parse().map_err(|_| Error::invalid("after", "Use the `next` value of an earlier response, or `latest`."))?,
+            ),
         };
         if wait > MAX_WAIT {
             return Err(Error::invalid("wait", "Wait at most 60 seconds, then ask again."));
@@ -106,7 +106,10 @@ impl Service {
             Cursor::Latest => range.head,
             Cursor::After(position) if (range.expired..=range.head).contains(&position) => position,
             Cursor::After(_) => {
-                return Err(Error::conflict("cursor-expired", "The feed no longer has this position. Go on from `latest`."));
+                return Err(Error::conflict(
+                    "cursor-expired",
+                    "The feed no longer has this position. Read the current state, then continue from `latest`.",
+                ));
             }
         };
         let filter = EventFilter { team, reader: caller.account, proposal };

@@ -29,11 +29,14 @@ impl Service {
             return Ok(Claim::First);
         }
         match db::idempotency_keys::find(&self.db, token, key).await? {
-            Some((earlier, _)) if earlier != request => Err(Error::invalid("Idempotency-Key", "This key was used for another request.")),
+            Some((earlier, _)) if earlier != request => {
+                Err(Error::invalid("Idempotency-Key", "This idempotency key was used for another request. Use a new key for each request."))
+            }
             Some((_, Some(answer))) => Ok(Claim::Repeated(answer)),
             _ => Err(Error::conflict(
                 "key-in-use",
-                "The first request with this key is still running, or was cut off. Try again; if this stays, check whether it was saved.",
+                "The first request with this key is still running, or was cut off. Try again. \
+                 If this error persists, check whether the change was saved.",
             )),
         }
     }

@@ -36,7 +36,11 @@ pub(crate) async fn lock_operator(change: &mut Change<NoRole>, caller: &Caller) 
 impl Handle<ListAccounts> for Service {
     async fn handle(&self, caller: &Caller, ListAccounts { search, after }: ListAccounts) -> Result<Page<AccountSummary>> {
         require_operator(caller)?;
-        let after = after.map(|after| after.parse().map_err(|_| Error::invalid("after", "This is not a valid cursor."))).transpose()?;
+        let after = after
+            .map(|after| {
+                after.parse().map_err(|_| Error::invalid("after", "This cursor is not valid. Leave it out to start from the first page."))
+            })
+            .transpose()?;
         let rows = db::accounts::list_summaries(&self.db, &fold(search.trim()), after, PAGE_SIZE + 1, self.clock.now()).await?;
         let (items, next) = keyset::page(rows, PAGE_SIZE, |last| last.id.to_string());
         Ok(Page { items, next })

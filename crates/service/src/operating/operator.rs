@@ -45,7 +45,10 @@ impl Service {
             return Ok(false);
         }
         if !db::accounts::any_exist(&self.db).await? {
-            return Err(Error::conflict("not-set-up", "The first account is the operator's. Create it before a machine's."));
+            return Err(Error::conflict(
+                "not-set-up",
+                "The first account must be the operator's. Create it before you create a machine account.",
+            ));
         }
         let mut change = self.change_without_role().await?;
         let machine = NewAccount { email, name, kind, password_hash: None, operator: false, confirmed: false, replaces_guest: false };

@@ -78,14 +78,14 @@ impl Service {
             return Err(Error::conflict("sample", "This person was invented for the sample team. To delete them, remove the sample."));
         }
         if found.operator {
-            return Err(Error::conflict("operator", "This person is an operator. Another operator must remove them as one first."));
+            return Err(Error::conflict("operator", "This person is an operator. Another operator must remove their operator role first."));
         }
         for team in db::holdings::list_teams(&self.db, account).await? {
             let is_admin = db::teams::find_role(&self.db, team.id, account).await? == Some(Role::Admin);
             if is_admin && !db::teams::has_other_admin(&self.db, team.id, account).await? {
                 return Err(Error::conflict(
                     "last-admin",
-                    format!("This person is the last admin of {}. Add another one first.", team.slug),
+                    format!("This person is the last admin of {}. Add another admin first.", team.slug),
                 ));
             }
         }

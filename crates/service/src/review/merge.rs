@@ -88,7 +88,7 @@ impl Service {
             return Ok(Vec::new());
         }
         if reason.is_empty() {
-            return Err(Error::invalid("summary", "Say what changed. That is the reason for retiring the risks."));
+            return Err(Error::invalid("summary", "Say what changed. Your summary is recorded as the reason for retiring the risks."));
         }
         let mut risks = self.list_risks(self.proposal_context(proposal).await?.design, None).await?;
         risks.retain(|risk| ids.contains(&risk.id));

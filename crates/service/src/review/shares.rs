@@ -119,7 +119,7 @@ impl Service {
                 Err(Error::invalid("kind", "A restricted design can be shared only with a named guest."))
             }
             ShareKind::Comment | ShareKind::SignOff if !self.sends_mail() => {
-                Err(Error::invalid("kind", "A named link needs e-mail, which is not set up."))
+                Err(Error::invalid("kind", "A link for a named guest needs e-mail, which is not set up. Ask the operator of this Quorum."))
             }
             _ => Ok(()),
         }

@@ -96,7 +96,7 @@ impl ChallengeId {
 }
 
 pub(crate) fn expired() -> Error {
-    Error::missing("This took more than ten minutes, or has been done already. Start again.")
+    Error::missing("This step has expired after ten minutes, or is already done. Start again.")
 }
 
 impl<By> Change<By> {

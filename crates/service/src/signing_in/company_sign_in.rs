@@ -123,7 +123,7 @@ impl Service {
         let charge = self.limit_company_sign_in(&client.address).await?;
         let identified = match answer.error.as_deref() {
             _ if answer.iss.as_ref().is_some_and(|issuer| !is_same_issuer(issuer, &provider.issuer)) => {
-                Err(ProviderError::Refused("Another issuer answered.".into()))
+                Err(ProviderError::Refused("The response came from a different issuer than the one that is set up.".into()))
             }
             // The person is no longer signed in at the provider, which is no fault.
             Some(_) if purpose == Purpose::Renew => {
@@ -202,8 +202,13 @@ impl Service {
 /// Tells the operator why a person's list of groups is incomplete.
 fn groups_problem(identity: &Identity, email: &str) -> String {
     match &identity.groups_failure {
-        Some(why) => format!("The groups of {email} are not known, so rules remove them from nothing. {}", printable(why)),
-        None => format!("{email} has more groups than the provider sends, so rules remove them from nothing. Send fewer groups."),
+        Some(why) => {
+            format!("The groups of {email} are not known, so rules do not remove this person from any team or group. {}", printable(why))
+        }
+        None => format!(
+            "{email} has more groups than the provider sends, so rules do not remove this person from any team or group. \
+             Have the provider send fewer groups."
+        ),
     }
 }
 

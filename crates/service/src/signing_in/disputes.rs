@@ -28,7 +28,7 @@ pub enum DisputeAnswer {
 }
 
 fn decided() -> Error {
-    Error::missing("This has been decided already.")
+    Error::missing("This dispute has already been decided.")
 }
 
 impl<By> Change<By> {

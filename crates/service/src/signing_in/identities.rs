@@ -153,7 +153,7 @@ async fn take_from(change: &mut Change<NoRole>, holder: AccountId, (provider, su
     let holder = find_person(change, holder).await?;
     if !holder.suspended {
         let message =
-            format!("“{subject}” opens the account of {} already. If that is a mistake, suspend that account first.", holder.email);
+            format!("“{subject}” is already linked to the account of {}. If that is a mistake, suspend that account first.", holder.email);
         return Err(Error::conflict("has-account", message));
     }
     Ok(db::identities::delete(&mut change.tx, (provider, subject)).await?)

@@ -41,7 +41,10 @@ impl Service {
         if before.is_some_and(|before| !is_same_issuer(&before.issuer, &provider.issuer))
             && db::identities::any_exist(&mut *change.tx, provider.id).await?
         {
-            return Err(Error::conflict("issuer-in-use", "People have signed in with this issuer. Add another provider for a new one."));
+            return Err(Error::conflict(
+                "issuer-in-use",
+                "People have signed in with this issuer, so it cannot be changed. Add another provider for the new issuer.",
+            ));
         }
         db::providers::upsert(&mut change.tx, &provider).await?;
         change.log(Action::ProviderSaved, None, &format!("{} ({})", provider.slug, provider.issuer));
@@ -99,7 +102,7 @@ fn validate(settings: &ProviderSettings, before: Option<&Provider>) -> Result<Pr
     let domains: Vec<String> =
         words(&settings.domains.to_lowercase()).iter().map(|domain| domain.trim_start_matches('@').to_owned()).collect();
     if domains.is_empty() && (settings.trusted || is_google(issuer)) {
-        return Err(Error::invalid("domains", "List your company's domains. Google and a trusted provider need them."));
+        return Err(Error::invalid("domains", "List your company's domains. They are required for Google and for a trusted provider."));
     }
     if domains.is_empty() && settings.makes_accounts && is_public(issuer) {
         let advice = "List your company's domains, or create accounts only for people with an invitation.";

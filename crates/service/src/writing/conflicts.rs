@@ -39,8 +39,10 @@ impl Handle<ChooseResolution> for Service {
             ("mine", None) => Resolution::Mine,
             ("theirs", None) => Resolution::Theirs,
             ("new", Some(text)) => Resolution::New(text),
-            ("mine" | "theirs" | "new", _) => return Err(Error::invalid("text", "Give a text with “new”, and with nothing else.")),
-            (other, _) => return Err(Error::invalid("resolution", format!("“{other}” is not one of mine, theirs and new."))),
+            ("mine" | "theirs" | "new", _) => {
+                return Err(Error::invalid("text", "The resolution “new” needs a text. With “mine” or “theirs”, leave the text out."));
+            }
+            (other, _) => return Err(Error::invalid("resolution", format!("“{other}” is not a resolution. Choose mine, theirs or new."))),
         };
         self.handle(caller, ResolveConflict { proposal, conflict, resolution, mine }).await
     }

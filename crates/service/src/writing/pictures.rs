@@ -83,8 +83,9 @@ impl Handle<ReplacePicture> for Service {
             (own, self.rooms.read(proposal).await?.text, self.proposal_context(proposal).await?.pictures)
         } else {
             let accepted = db::versions::find_latest(&self.db, design).await?;
-            let accepted =
-                accepted.ok_or_else(|| Error::conflict("not-accepted-yet", "This design has no accepted text. Name its proposal."))?;
+            let accepted = accepted.ok_or_else(|| {
+                Error::conflict("not-accepted-yet", "This design has no accepted text yet. Say which proposal the picture is for.")
+            })?;
             (grant, accepted.text, accepted.pictures.0)
         };
         let (edited, pictures) = replace(&text, &before, &address, picture).await?;
@@ -130,7 +131,7 @@ pub(crate) fn require_editable(context: &ProposalContext) -> Result<()> {
 /// Returns the text and the changed pictures after the replacement. An uploaded picture's address is in the text itself.
 async fn replace(text: &str, before: &PictureMap, address: &str, url: String) -> Result<(String, PictureMap)> {
     if PictureName::from_url(&url).is_none() {
-        return Err(Error::invalid("picture", "Give the address that the upload answered, which starts with /pictures/."));
+        return Err(Error::invalid("picture", "Give the URL that the upload returned, which starts with /pictures/."));
     }
     let (edited, pictures) = if PictureName::from_url(address).is_some() && text.contains(address) {
         (text.replace(address, &url), PictureMap::new())
@@ -144,7 +145,7 @@ async fn replace(text: &str, before: &PictureMap, address: &str, url: String) ->
         (text.to_owned(), changed(before, &shown))
     };
     if edited == text && pictures.is_empty() {
-        return Err(Error::conflict("same-picture", "This is the picture that the text has already."));
+        return Err(Error::conflict("same-picture", "The text already has this picture."));
     }
     Ok((edited, pictures))
 }

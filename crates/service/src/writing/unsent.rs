@@ -68,7 +68,12 @@ impl Handle<MoveLastKeys> for Service {
     async fn handle(&self, caller: &Caller, MoveLastKeys { proposal, changes }: MoveLastKeys) -> Result<(i32, u32)> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         self.charge(caller, Cost::Analysis)?;
-        let nothing = || Error::conflict("nothing-moved", "No open proposal has the edits that these keys belong to.");
+        let nothing = || {
+            Error::conflict(
+                "nothing-moved",
+                "Your last keystrokes could not be saved, because no open proposal has the edits that they belong to.",
+            )
+        };
         let (rest, number) = db::proposals::find_rest(&self.db, proposal, caller.account).await?.ok_or_else(nothing)?;
         // The keys were typed into the text that the merge replaced with its last edit.
         let seq = self.rooms.read(proposal).await?.seq - 1;

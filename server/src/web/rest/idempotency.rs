@@ -68,7 +68,7 @@ fn without_secret(answer: &[u8]) -> Bytes {
 pub fn describe(document: &mut Value) {
     let paths = document["paths"].as_object_mut().into_iter().flatten().filter(|(path, _)| takes_key(path));
     for operation in paths.filter_map(|(_, methods)| methods.get_mut("post")).filter(|post| post["responses"].get("201").is_some()) {
-        let description = "Any text, such as a UUID. For a day, the same request with this key gets the first answer and creates nothing";
+        let description = "Any text, such as a UUID. For a day, the same request with this key gets the first response and creates nothing";
         let schema = json!({ "type": "string", "minLength": 1, "maxLength": 255 });
         let header = json!({ "name": HEADER, "in": "header", "required": false, "description": description, "schema": schema });
         operation["parameters"].as_array_mut().expect("it has a path parameter").push(header);

@@ -113,7 +113,7 @@ impl Problem {
     fn detail(&self) -> String {
         match &self.error {
             AppError::SignedOut => {
-                "This request needs a token that is not revoked or expired. Send “Authorization: Bearer quorum_…”.".into()
+                "The token is missing, unknown, revoked or expired. Send a valid one as “Authorization: Bearer quorum_…”.".into()
             }
             error => error.to_string(),
         }

@@ -34,7 +34,7 @@ struct SocketToken {
 /// It has the rights of the API token, and ends after five minutes. Use it where an address may be logged.
 #[utoipa::path(
     post, path = "/socket-tokens", tag = "token",
-    responses((status = 201, description = "The token and its end", body = SocketToken), TokenErrors),
+    responses((status = 201, description = "The token and when it expires", body = SocketToken), TokenErrors),
 )]
 async fn create_socket_token(State(service): State<Service>, headers: HeaderMap) -> Result<(StatusCode, Json<SocketToken>), Problem> {
     let (token, expires_at) = service.create_socket_token(bearer(&headers).unwrap_or_default()).await?;

@@ -38,7 +38,7 @@ fn cases() -> Vec<Case> {
         (SlackBot, 429, slack("ratelimited"), "429", false),
         (MattermostBot, 403, mattermost("api.user.get_user_by_email.permissions.app_error"), "Show Email Address", true),
         (MattermostBot, 200, json!({ "id": "bo", "delete_at": 1 }).to_string(), "no active account", false),
-        (MattermostBot, 200, "<!doctype html>".into(), "does not answer like Mattermost", false),
+        (MattermostBot, 200, "<!doctype html>".into(), "does not respond like Mattermost", false),
     ]
 }
 

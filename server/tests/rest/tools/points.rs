@@ -68,7 +68,7 @@ async fn a_reply_is_posted_once_and_taking_it_back_returns_the_turn(db: PgPool) 
         first["id"].as_str().unwrap().to_owned()
     };
     let (done, doubt) = (reply(&agent, json!({ "outcome": "done" })).await, reply(&world.bo, json!({ "body": "Where?" })).await);
-    assert_says(&withdraw(&world, &agent, &done).await.unwrap_err(), &["it must stay"]);
+    assert_says(&withdraw(&world, &agent, &done).await.unwrap_err(), &["you cannot take it back"]);
     for (who, reply, state) in [(&world.bo, &doubt, "answered"), (&agent, &done, "open")] {
         withdraw(&world, who, reply).await.unwrap();
         withdraw(&world, who, reply).await.unwrap_err();
@@ -93,7 +93,7 @@ async fn what_a_person_has_taken_up_cannot_be_taken_back(db: PgPool) {
         let thread = thread["id"].as_str().unwrap();
         assert_says(&withdraw(&world, &world.ada, thread).await.unwrap_err(), &["can only take back"]);
         who.person.rpc(action, &[("thread", thread), field]).await.assert_ok();
-        assert_says(&withdraw(&world, &world.bo, thread).await.expect_err(action), &["taken this up"]);
+        assert_says(&withdraw(&world, &world.bo, thread).await.expect_err(action), &["already acted on this comment"]);
     }
     let objection = world.object(&id, "small").await;
     let lesser = world.server.create_token(&world.bo.person, world.team, Scope::Draft).await;
@@ -101,7 +101,7 @@ async fn what_a_person_has_taken_up_cannot_be_taken_back(db: PgPool) {
     let thread = world.threads(&id).await.into_iter().find(|thread| thread["id"] == objection).unwrap();
     let comment = thread["comments"][0]["id"].as_str().unwrap().parse().unwrap();
     world.server.service.call(&world.ada.person.caller(), React { comment, reaction: Reaction::ThumbsUp, on: true }).await.unwrap();
-    assert_says(&withdraw(&world, &world.bo, &objection).await.unwrap_err(), &["taken this up"]);
+    assert_says(&withdraw(&world, &world.bo, &objection).await.unwrap_err(), &["already acted on this comment"]);
     let old = world.object(&id, "twice").await;
     sqlx::query("update threads set created_at = created_at - interval '8 days'").execute(&world.server.db).await.unwrap();
     assert_says(&withdraw(&world, &world.bo, &old).await.unwrap_err(), &["over a week ago"]);

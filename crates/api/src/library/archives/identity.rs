@@ -60,7 +60,7 @@ operations! {
         paths: Vec<String>,
     } -> (), rest: {
         route: Post("/teams/{slug}/designs/{number}/unlink"), id: "unlink_files", tag: "archives",
-        summary: "Part files from their design. `sync` leaves them alone from then on.",
+        summary: "Unlink files from their design. `sync` leaves them alone from then on.",
     };
 
     /// Remembers a folder with designs, and files that are none. Role: editor.

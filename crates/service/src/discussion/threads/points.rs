@@ -22,7 +22,7 @@ impl Handle<PostPoints> for Service {
     async fn handle(&self, caller: &Caller, PostPoints { proposal, points }: PostPoints) -> Result<Vec<Posted>> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Discuss).await?;
         if !(1..=MAX_POINTS).contains(&points.len()) {
-            return Err(Error::invalid("points", "Give 1 to 50 comments."));
+            return Err(Error::invalid("points", "Send 1 to 50 comments in one request."));
         }
         let mut threads = Vec::new();
         for (index, point) in points.iter().enumerate() {

@@ -71,7 +71,10 @@ impl Service {
                 && row.assignee.is_none()
         };
         if !is_alone || row.resolved.is_some() || is_taken_up(&mut change, context.proposal, thread, reply).await? {
-            return Err(Error::conflict("discussed", "Somebody has taken this up, so it must stay. Reply to correct it."));
+            return Err(Error::conflict(
+                "discussed",
+                "Somebody has already acted on this comment, so you cannot take it back. Reply to correct it.",
+            ));
         }
         match reply {
             Some(_) => undo_reply(&mut change, &context, &row, &comments).await?,
@@ -84,10 +87,15 @@ impl Service {
 
 fn require_own(caller: &Caller, by: &Person, age: Duration) -> Result<()> {
     if !is_own_token(caller.account, by) {
-        return Err(Error::forbidden("This token can only take back what a token of its account posted. A reply has an id of its own."));
+        return Err(Error::forbidden(
+            "This token can only take back comments that a token of the same account posted. To take back a reply, use the reply's id.",
+        ));
     }
     if age > MAX_AGE {
-        return Err(Error::conflict("too-old", "This was posted over a week ago, so it must stay. Reply to correct it."));
+        return Err(Error::conflict(
+            "too-old",
+            "This comment was posted over a week ago, so you cannot take it back. Reply to correct it.",
+        ));
     }
     Ok(())
 }

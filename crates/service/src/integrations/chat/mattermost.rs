@@ -52,7 +52,7 @@ impl Service {
         let json = json_of(&answer);
         Err(match (answer.status().as_u16(), json["id"].as_str()) {
             (200..300, Some(_)) => return Ok(json),
-            (200..300, None) => Outcome::failed("This address does not answer like Mattermost. Use the one at which you open it."),
+            (200..300, None) => Outcome::failed("This address does not respond like Mattermost. Use the URL at which you open Mattermost."),
             (401, Some(_)) => Outcome::Gone("Mattermost does not accept the token. Use the bot’s token, not the token’s ID.".into()),
             (403, Some("api.user.get_user_by_email.permissions.app_error")) => Outcome::Gone(
                 "Mattermost hides e-mail addresses from the bot. Turn on Show Email Address in its System Console, or make the bot a system admin."

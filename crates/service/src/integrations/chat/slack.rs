@@ -90,7 +90,7 @@ impl Service {
 fn explain(error: Option<&str>) -> Outcome {
     let gone = |why: &str| Outcome::Gone(why.into());
     match error {
-        None => Outcome::failed("This address does not answer like Slack’s API. Check it."),
+        None => Outcome::failed("This address does not respond like Slack’s API. Check the address."),
         Some("users_not_found") => Outcome::Refused(NOT_FOUND.into()),
         Some("not_authed" | "invalid_auth" | "account_inactive" | "token_revoked" | "token_expired" | "not_allowed_token_type") => {
             gone("Slack does not accept the token. Use the app’s Bot User OAuth Token, which starts with xoxb-.")

@@ -28,7 +28,7 @@ const MAX_PAGES: i32 = 200;
 /// How far a host's clock may lag.
 const CLOCK_SKEW: Duration = Duration::HOUR;
 
-const CUT_OFF: &str = "Its answer was cut off.";
+const CUT_OFF: &str = "The code host’s response was cut off.";
 
 struct Reading<'a> {
     host: &'a Opened,

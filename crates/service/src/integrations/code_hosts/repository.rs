@@ -33,8 +33,8 @@ impl Service {
         let by_id = if id == LOST_REPOSITORY { None } else { self.look_up_repository(host, &format!("/repositories/{id}")).await? };
         if by_id.is_none() && by_name.is_some() {
             return Err(Outcome::Denied(format!(
-                "Another repository has the name {} now, and Quorum cannot find the earlier one. If that has moved, give the token access \
-                 there and push to its open pull requests.",
+                "Another repository has the name {} now, and Quorum cannot find the earlier one. If the earlier repository has moved, \
+                 give the token access there and push to its open pull requests.",
                 known.name
             )));
         }

@@ -75,5 +75,5 @@ impl Service {
 }
 
 pub(super) fn denied(host: &Opened, subject: &str) -> Outcome {
-    Outcome::Denied(format!("The token may not set the status of {subject}, or that is gone. {}", needs(host.row.kind)))
+    Outcome::Denied(format!("The token may not set the status of {subject}, or the repository or commit is gone. {}", needs(host.row.kind)))
 }

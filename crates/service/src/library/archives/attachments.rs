@@ -29,18 +29,23 @@ impl Handle<AttachFile> for Service {
         let (hash, bytes) = run_cpu(content.len(), move || read(&content)).await??;
         self.require_room(grant.team, bytes.len() as u64).await?;
         let reader = (grant.team, grant.account);
-        let (mut change, parent, number) =
-            if let Some((_, number)) = db::sources::find_by_path(&self.db, reader, std::slice::from_ref(&parent)).await? {
-                let (grant, design) = self.authorize_design(caller, &team, number, Permission::Administer).await?;
-                (self.change_design(grant, design).await?.0, Parent::Design(design), Some(number))
-            } else {
-                let mut change = self.change_team(grant, TeamLock::Shared).await?;
-                let kept = db::kept_files::list(&mut *change.tx, reader, None, &parent, 1).await?.pop().filter(|kept| kept.path == parent);
-                let kept = kept.ok_or_else(|| Error::invalid("parent", "The text that links to it was not imported."))?;
-                (change, Parent::KeptFile(&parent), kept.design)
-            };
+        let (mut change, parent, number) = if let Some((_, number)) =
+            db::sources::find_by_path(&self.db, reader, std::slice::from_ref(&parent)).await?
+        {
+            let (grant, design) = self.authorize_design(caller, &team, number, Permission::Administer).await?;
+            (self.change_design(grant, design).await?.0, Parent::Design(design), Some(number))
+        } else {
+            let mut change = self.change_team(grant, TeamLock::Shared).await?;
+            let kept = db::kept_files::list(&mut *change.tx, reader, None, &parent, 1).await?.pop().filter(|kept| kept.path == parent);
+            let kept =
+                kept.ok_or_else(|| Error::invalid("parent", "The text that links to this file was not imported. Import that text first."))?;
+            (change, Parent::KeptFile(&parent), kept.design)
+        };
         if db::attachments::would_disclose(&mut *change.tx, grant.team, &hash, number).await? {
-            return Err(Error::conflict("restricted-copy", "A restricted design has this file, and the whole team could read a copy."));
+            return Err(Error::conflict(
+                "restricted-copy",
+                "A restricted design has this file. It was not imported, because the whole team could read the copy.",
+            ));
         }
         let new = NewAttachment { id: fresh_id(), parent, address: &address, path: &path, hash: &hash, bytes: &bytes };
         db::attachments::replace(&mut change.tx, grant.team, new).await?;
@@ -70,7 +75,7 @@ fn read(content: &str) -> Result<(String, Vec<u8>)> {
         return Err(Error::too_large("This file is larger than the limit of 5 MB."));
     }
     if bytes.starts_with(b"version https://git-lfs.") {
-        return Err(Error::invalid("content", "This is only a pointer of Git LFS. “git lfs pull” gets the file."));
+        return Err(Error::invalid("content", "This is only a Git LFS pointer. Run “git lfs pull” to get the file."));
     }
     Ok((archive::hash(&bytes), bytes))
 }

@@ -52,7 +52,9 @@ impl Handle<CorrectImport> for Service {
 
         let (mut change, current) = self.change_import(grant, design, proposal).await?;
         let row = db::imports::list(&mut *change.tx, (grant.team, grant.account), Some(request.number)).await?.pop();
-        let row = row.ok_or_else(|| Error::conflict("not-imported", "This design did not come with an archive."))?;
+        let row = row.ok_or_else(|| {
+            Error::conflict("not-imported", "This design was not imported from an archive, so there is no import to correct.")
+        })?;
         let before = describe(&row, caller)?;
         let after = correction::apply(&before, &request);
         if after == before {

@@ -25,7 +25,7 @@ pub(super) fn check_path(path: &str, may_be_yaml: bool) -> Result<()> {
 }
 
 pub(super) fn path_taken() -> AppError {
-    Error::conflict("path-taken", "A design has this file already.").0
+    Error::conflict("path-taken", "This file already belongs to a design.").0
 }
 
 impl Service {
@@ -33,7 +33,10 @@ impl Service {
     pub(super) async fn refuse_restricted_text(&self, team: TeamId, sent: &str, file: &ImportedFile) -> Result<()> {
         let forms = [sent.to_owned(), file.text.clone(), archive::export::as_stored(&file.text, |_| true)];
         if !file.text.trim().is_empty() && db::sources::is_restricted_text(&self.db, team, &forms).await? {
-            return Err(Error::conflict("restricted-copy", "A restricted design has this text, and the whole team could read a copy."));
+            return Err(Error::conflict(
+                "restricted-copy",
+                "A restricted design has this text. It was not imported, because the whole team could read the copy.",
+            ));
         }
         Ok(())
     }
@@ -62,7 +65,7 @@ pub(super) async fn read(text: &str, pictures: &PictureMap, fingerprint: &str) -
         _ => Error::invalid("text", refusal.to_string()),
     })?;
     if pictures.len() > MAX_PICTURES {
-        return Err(Error::invalid("pictures", "A text can name at most 1,000 pictures by a path."));
+        return Err(Error::invalid("pictures", "A text can refer to at most 1,000 pictures by their paths."));
     }
     for (key, picture) in pictures {
         check_word("pictures", picture.source.as_deref().unwrap_or_default(), 64)?;

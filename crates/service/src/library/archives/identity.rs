@@ -127,7 +127,7 @@ fn check_paths(paths: &[String]) -> Result<()> {
 
 fn check_list(field: &str, values: &[String], max_count: usize, max_chars: usize) -> Result<()> {
     if values.len() > max_count {
-        return Err(Error::invalid(field, format!("Give at most {max_count}.")));
+        return Err(Error::invalid(field, format!("Give at most {max_count} entries.")));
     }
     values.iter().try_for_each(|value| check_word(field, value, max_chars))
 }

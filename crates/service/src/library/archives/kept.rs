@@ -33,7 +33,7 @@ impl Handle<KeepFile> for Service {
         let (parsed, pictures) = file::read(&text, &pictures, &fingerprint).await?;
         let design = db::sources::find_by_path(&self.db, reader, parent.as_slice()).await?.map(|(design, _)| design);
         if parent.is_some() && design.is_none() {
-            return Err(Error::invalid("parent", "The design that it belongs to was not imported."));
+            return Err(Error::invalid("parent", "The design that this file belongs to was not imported. Import that design first."));
         }
         // A restricted design may have started as a copy of a template.
         if design.is_none() && !archive::is_template(&path) {

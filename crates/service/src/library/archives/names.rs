@@ -25,7 +25,7 @@ impl Handle<SetPrefix> for Service {
         let grant = self.authorize_admin(caller, &team).await?;
         let prefix = prefix.trim().trim_end_matches('-').to_ascii_uppercase();
         if prefix.len() > 10 || prefix == "P" || !prefix.bytes().all(|letter| letter.is_ascii_uppercase()) {
-            return Err(Error::invalid("prefix", "Use up to ten letters, such as RFC or ADR. P stands for proposals."));
+            return Err(Error::invalid("prefix", "Use up to ten letters, such as RFC or ADR. The prefix P is reserved for proposals."));
         }
         let mut change = self.change_team(grant, TeamLock::Members).await?;
         db::teams::update_prefix(&mut change.tx, grant.team, Some(&*prefix).filter(|prefix| !matches!(*prefix, "" | "D"))).await?;

@@ -126,10 +126,7 @@ async fn require_settled(change: &mut Change, design: DesignId) -> Result<i32> {
     }
     let follow_ups = db::decisions::list_follow_ups(&mut *change.tx, design, Some(version), change.at, MAX_OPEN_THREADS).await?;
     if follow_ups.iter().any(|follow_up| !follow_up.done) {
-        return Err(Error::conflict(
-            "open-follow-ups",
-            "Open follow-ups cannot move with a design, and would be forgotten. Tick them off first.",
-        ));
+        return Err(Error::conflict("open-follow-ups", "Open follow-ups cannot move with a design. Tick them off first."));
     }
     Ok(version)
 }

@@ -55,7 +55,8 @@ impl Service {
             return Err(was_removed());
         }
         if is_removed && db::pictures::removal::is_approved_unseen(&self.db, grant.team, &name).await? {
-            let message = "A text with this picture was approved after its removal, so it cannot come back. Upload a changed picture.";
+            let message =
+                "This picture cannot be restored, because a text that uses it was approved after its removal. Upload a changed picture.";
             return Err(Error::conflict("removed", message));
         }
         if let Some(row) = found.filter(|_| !is_removed) {

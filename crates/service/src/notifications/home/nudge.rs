@@ -44,7 +44,7 @@ impl Handle<Nudge> for Service {
             return Err(Error::conflict("nobody-to-nudge", "This text is not waiting for anyone else."));
         }
         if !db::home::mark_nudged(&mut change.tx, proposal, change.at - NUDGE_PAUSE, change.at).await? {
-            return Err(Error::conflict("nudged-today", "Somebody has nudged within the last day. Try again tomorrow."));
+            return Err(Error::conflict("nudged-today", "Somebody has already sent a nudge within the last day. Try again tomorrow."));
         }
         // A nudge is no progress, so the design stays where it is in lists.
         change.broadcast_only(Hint::Proposal { team: context.team, id: proposal });

@@ -67,7 +67,7 @@ async fn lock_correctable(change: &mut Change<NoRole>, account: AccountId) -> Re
     let account = db::accounts::find_by_id(&mut *change.tx, account).await?.ok_or_else(missing)?;
     require_real_person(&mut *change.tx, account.id).await?;
     if account.kind == AccountKind::Guest {
-        return Err(Error::conflict("guest", "A guest is known only by their address. Share a new link with the right one."));
+        return Err(Error::conflict("guest", "A guest's e-mail address cannot be changed. Share a new link with the correct address."));
     }
     Ok(account)
 }

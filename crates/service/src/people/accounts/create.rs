@@ -56,7 +56,10 @@ impl Service {
         if bool::from(normalise(expected).as_bytes().ct_eq(normalise(code).as_bytes())) {
             return Ok(());
         }
-        Err(Error::invalid("code", "This code is incorrect, or from an earlier start. Enter the last one that the server printed."))
+        Err(Error::invalid(
+            "code",
+            "This code is incorrect, or from an earlier start of the server. Enter the last code that the server printed.",
+        ))
     }
 
     /// Creates the operator and their team.

@@ -60,7 +60,7 @@ pub(crate) async fn confirm_or_rewrite(
 async fn save(change: &mut Change, (design, version): (DesignId, i32), field: &str, words: &str) -> Result<()> {
     let words = text_fields::limited(field, words, MAX_SUMMARY)?;
     if version < 2 {
-        return Err(Error::invalid(field, "Only an amended design has a summary besides its first decision."));
+        return Err(Error::invalid(field, "This design has no amendments yet, so its summary cannot be updated."));
     }
     if !db::decisions::insert_summary(&mut change.tx, design, version, words, change.by.account, change.at).await? {
         return Err(Error::conflict("summarised", "Somebody has already updated the summary. Reload the page to read it."));

@@ -40,7 +40,10 @@ impl Handle<DeleteChecklist> for Service {
             return Err(Error::missing("This team has no such checklist."));
         }
         if db::practices::is_in_use(&mut *change.tx, grant.team, checklist).await? {
-            return Err(Error::conflict("checklist-in-use", "Designs have this checklist. Remove it in their details first."));
+            return Err(Error::conflict(
+                "checklist-in-use",
+                "Some designs still use this checklist. Remove it in each design's details first.",
+            ));
         }
         db::practices::update_for_team(&mut change.tx, grant.team, &all).await?;
         db::templates::clear_checklist(&mut change.tx, grant.team, DesignKind::Own(checklist)).await?;
@@ -67,7 +70,7 @@ pub(crate) async fn copy_checklist(change: &mut Change, from: TeamId, kind: Opti
     if !fits {
         return Err(Error::conflict(
             "too-many-checklists",
-            format!("The other team has no room for the checklist “{name}” and its questions."),
+            format!("The checklist “{name}” would exceed the other team's limit of checklists or questions. Delete some there first."),
         ));
     }
     db::practices::update_for_team(&mut change.tx, team, &ours).await?;

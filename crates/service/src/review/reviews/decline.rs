@@ -60,7 +60,9 @@ impl Service {
     async fn resolve_delegate(&self, team: TeamId, name: Option<&str>) -> Result<Option<AccountId>> {
         let Some(name) = name else { return Ok(None) };
         let person = self.resolve_reviewer(team, "instead", name).await?.person();
-        person.map(Some).ok_or_else(|| Error::invalid("instead", "Enter one person. Only the person who asked you can ask a group."))
+        person.map(Some).ok_or_else(|| {
+            Error::invalid("instead", "Enter one person, not a group. Only the person who asked for your review can ask a group.")
+        })
     }
 }
 

@@ -45,7 +45,8 @@ impl Service {
         let people: Vec<AccountId> = named.iter().filter_map(|party| party.person()).collect();
         let able = db::context::filter_eligible_reviewers(&self.db, proposal, &people).await?;
         if able.len() < people.len() {
-            let unable = "Only this team's commenters, editors and admins can review, and of a restricted design only its readers. Choose someone else, or ask an admin to change their role.";
+            let unable = "Only this team's commenters, editors and admins can review. For a restricted design, they must also \
+                          be its readers. Choose someone else, or ask an admin to change their role.";
             return Err(Error::invalid("reviewers", unable));
         }
         if people.len() < named.len() {

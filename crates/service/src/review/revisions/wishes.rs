@@ -18,11 +18,11 @@ const MAX_PATH_BYTES: usize = 2_000;
 
 pub(super) fn validate_sections(lists: &[ReadingList]) -> Result<()> {
     if lists.len() > MAX_LISTS || lists.iter().any(|list| list.sections.len() > MAX_SECTIONS) {
-        return Err(Error::invalid("sections", "Choose at most 100 sections each for at most 200 reviewers."));
+        return Err(Error::invalid("sections", "Choose sections for at most 200 reviewers, and at most 100 sections for each reviewer."));
     }
     let is_path = |path: &Vec<String>| path.len() <= 6 && path.iter().map(String::len).sum::<usize>() <= MAX_PATH_BYTES;
     if !lists.iter().flat_map(|list| &list.sections).all(|path| is_path(path) && !path.iter().any(|heading| heading.contains('\0'))) {
-        return Err(Error::invalid("sections", "Choose sections of the text whose headings are of ordinary length."));
+        return Err(Error::invalid("sections", "The headings of a chosen section are too long or not valid. Choose another section."));
     }
     Ok(())
 }

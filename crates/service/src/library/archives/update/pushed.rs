@@ -69,7 +69,7 @@ impl Service {
         let context = self.proposal_context(proposal).await?;
         let is_foreign = !has_scope(caller, Scope::Write) && context.by.id != Some(caller.account);
         if is_foreign && db::sources::names::exist(&self.db, context.design).await? {
-            let advice = "They can push the rest, or it is proposed after that merge.";
+            let advice = "They can push the remaining changes, or you can send them after that proposal is merged.";
             return Err(Error::conflict("pushed", format!("{} has proposed this file in P-{}. {advice}", context.by.name, context.number)));
         }
         self.authorize_author(caller, proposal, Scope::Agent).await
