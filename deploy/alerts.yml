@@ -9,14 +9,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot write to PostgreSQL, or only slowly"
           description: >-
-            People keep editing in memory and see that their text is not saved on the server yet. Nothing acknowledged is lost. Check the
-            database's disk, locks and connections. Do not restart Quorum: uncommitted edits would then exist only on people's devices.
+            People keep editing in memory and see that their text is not saved on the server yet. No edit that was shown as saved is lost.
+            Check the database's disk, locks and connections. Do not restart Quorum: uncommitted edits would then exist only on people's devices.
       - alert: QuorumMemoryForEditsRunsOut
         expr: quorum_uncommitted_bytes > 48 * 1024 * 1024
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} holds {{ $value | humanize1024 }}B of edits that are not on disk"
-          description: "At 64 MiB it rejects further edits and tells the people editing. Their edits stay on people's devices."
+          description: >-
+            At 64 MiB Quorum rejects further edits and tells the people editing. The edits stay on their devices. Check why PostgreSQL does
+            not accept writes, and do not restart Quorum.
       - alert: QuorumDamagedLog
         expr: increase(quorum_damaged_total[1h]) > 0
         labels: { severity: page }

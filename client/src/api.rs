@@ -106,7 +106,7 @@ impl Api {
             return Ok(body);
         }
         let mut error: Error =
-            serde_json::from_slice(&body).unwrap_or_else(|_| Error::new("http", format!("The server answered {}.", head.status)));
+            serde_json::from_slice(&body).unwrap_or_else(|_| Error::new("http", format!("The server responded with {}.", head.status)));
         // The server's own advice is about the header, which is not the user's concern here.
         if error.code == "signed-out" && error.detail.contains("Authorization") {
             error.detail = format!("The token is unknown, revoked or expired. Create one at {}/settings/tokens.", self.server);

@@ -51,11 +51,11 @@ pub struct Remote<A: Args> {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Remember a token for a server
+    /// Save a token for a server
     ///
-    /// Asks for the token, or reads it from standard input. The variables `QUORUM_SERVER` and `QUORUM_TOKEN` come before any login.
+    /// Asks for the token, or reads it from standard input. The variables `QUORUM_SERVER` and `QUORUM_TOKEN` override a saved login.
     Login(login::Login),
-    /// Forget the tokens of a server, or all
+    /// Delete the saved tokens of one server, or of all servers
     Logout(login::Logout),
     /// List the team's templates and checklists, or print a template
     Templates(Remote<templates::Templates>),
@@ -63,14 +63,15 @@ pub enum Command {
     New(Remote<templates::New>),
     /// Create a design from a file, or add the file's changes to its proposal
     ///
-    /// What others have written meanwhile stays, also if git has put an older file back. Prints what it changed. Exits with 1, and changes
-    /// nothing, if they changed the same sentence.
+    /// Prints what it changed. Other people's edits are kept, even if git has checked out an older copy of your file. If you and somebody
+    /// else changed the same sentence, it changes nothing and exits with 1.
     Push(Remote<push::Push>),
-    /// Merge what others have written into a file, or bring a deleted file back
+    /// Merge other people's edits into your file, or restore a deleted file
     ///
-    /// After the merge of its proposal, that is the accepted text. Exits with 1, and changes nothing, if you changed the same sentence.
+    /// Once the file's proposal is merged, it pulls the design's accepted text. If you and somebody else changed the same sentence, it
+    /// changes nothing and exits with 1.
     Pull(Remote<pull::Pull>),
-    /// Part a file from its design, so that `sync` leaves it alone and a push makes a new design
+    /// Unlink a file from its design, so that `sync` ignores the file and `push` creates a new design
     Unlink(Remote<unlink::Unlink>),
     /// Send a file's proposal for review
     Send(Remote<review::Sending>),
@@ -78,7 +79,7 @@ pub enum Command {
     Reviewers(Remote<review::Reviewers>),
     /// Wait until it is your turn, and print the points to answer
     ///
-    /// It goes on through restarts of the server. Exits with 1 if the proposal was closed, and 3 at the timeout.
+    /// It keeps waiting if the server restarts. Exits with 1 if the proposal was closed, and with 3 if it times out.
     Wait(Remote<review::Wait>),
     /// Show what a proposal still needs, or list all your work
     Status(Remote<review::Status>),
@@ -92,51 +93,53 @@ pub enum Command {
     Accept(Remote<discuss::Accept>),
     /// Start a thread on a passage, or on the whole proposal
     Comment(Remote<discuss::Comment>),
-    /// Suggest other words for a passage
+    /// Suggest new wording for a passage
     Suggest(Remote<discuss::Suggest>),
-    /// Post several comments and suggestions as one review, all or none. It gives no verdict
+    /// Post several comments and suggestions as one review, without a verdict. If one is invalid, none is posted
     Review(Remote<discuss::Review>),
-    /// Take back a thread or a reply that one of your tokens posted, until somebody answers it
+    /// Withdraw a thread or a reply that one of your tokens posted, if nobody has answered it yet
     Withdraw(Remote<discuss::Withdraw>),
     /// List the team's designs
     List(Remote<find::Filters>),
-    /// Search designs, decisions and comments, best first
+    /// Search designs, decisions and comments, best match first
     Search(Remote<find::Search>),
     /// Print the text of a design, a version or a proposal
     ///
-    /// The design's state and decision come first, on standard error. A file or a pipe gets only the Markdown, byte for byte.
+    /// The design's state and decision are printed first, on standard error. If you redirect the output, you get only the Markdown, byte
+    /// for byte.
     Show(Remote<find::Show>),
-    /// Print what holds today: a design's decision, risks, follow-ups and amendments
+    /// Print a design's current decision, with its risks, follow-ups and amendments
     ///
-    /// A version or a merged proposal gives the record of that merge, with its reviews.
+    /// If you name a version or a merged proposal, it prints the record of that merge, with its reviews.
     Decision(Remote<recall::Named>),
     /// Show what a proposal or a version changes
     ///
-    /// With `--json`, `diff` is the whole unified diff.
+    /// With `--json`, the field `diff` contains the whole unified diff.
     #[command(visible_alias = "compare")]
     Diff(Remote<recall::Diff>),
-    /// List up to five decided designs that resemble one, rejected ones too
+    /// List up to five decided designs that are similar to a design, including rejected ones
     Related(Remote<recall::Named>),
-    /// Tell how a design's passages came to be
+    /// Show the amendments and discussions behind a design's passages
     ///
-    /// A proposal gives the passages that it changes, and the other open proposals for them.
+    /// If you name a proposal, it shows the passages that the proposal changes, and the other open proposals that change them.
     Why(Remote<recall::Why>),
     /// Open a design or a proposal in the browser
     Open(Remote<find::Open>),
-    /// Make designs of the Markdown files in a folder, a git checkout or a zip
+    /// Import the Markdown files in a folder, a git checkout or a zip file as designs
     ///
-    /// It first shows what it would do. A second run skips the files that are unchanged, and turns changed ones into proposals. Any state
-    /// but "proposed" needs a token with the scope `admin`. Exits with 1 if a file could not be imported.
+    /// It first shows what it would do. A second run skips the files that are unchanged, and turns changed ones into proposals. To import
+    /// designs in any state other than "proposed", you need a token with the scope `admin`. Exits with 1 if a file could not be imported.
     Import(Remote<archives::import::Import>),
     /// Write the team's designs, with their pictures and decisions, into an empty folder
     Export(Remote<archives::export::Export>),
     /// Write merged designs to their files in a git checkout, and turn commits that changed those files into proposals
     ///
-    /// Exits with 1 if a file and its design have both changed, or a file could not be handled. It never pushes.
+    /// Exits with 1 if a file and its design have both changed, or if a file could not be handled. It never runs `git push`.
     Sync(Remote<archives::sync::Syncing>),
     /// Check whether code that depends on a design may proceed
     ///
-    /// It may proceed if the design has an accepted text, is not superseded, withdrawn or archived, and its review-by date, if any, has not
+    /// The code may proceed if the design has an accepted text, is not superseded, withdrawn or archived, and its review-by date, if any,
+    /// has not
     /// passed. `D-12@v3` also needs version 3 to be the accepted one, and `D-12/P-4` needs that proposal to be merged. Other open proposals
     /// are listed but do not affect the result.
     ///
@@ -147,11 +150,11 @@ pub enum Command {
     /// Analyse the architecture in a design
     #[command(subcommand)]
     Model(model::ModelCommand),
-    /// Offer the tools of the Model Context Protocol on standard input and output
+    /// Run a Model Context Protocol (MCP) server for a coding agent, on standard input and output
     Mcp(Connection),
-    /// Print instructions that teach a coding agent a round of review, and how to give a first review
+    /// Print instructions that teach a coding agent how to get a design reviewed, and how to review one
     Skill,
-    /// Print the script that completes these commands in a shell
+    /// Print a shell completion script
     Completions { shell: Shell },
 }
 

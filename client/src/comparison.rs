@@ -12,10 +12,10 @@ use crate::{Error, Result, report};
 /// Which texts to compare.
 #[derive(Args, Debug)]
 pub struct Sides {
-    /// `accepted`, a revision such as `2`, or a version such as `v3`. By default the accepted text that the change starts from
+    /// The old text: `accepted`, a revision such as `2`, or a version such as `v3`. Default: the accepted text that the change starts from
     #[arg(long, value_name = "TEXT")]
     pub from: Option<String>,
-    /// `live`, or like `--from`. By default the latest text
+    /// The new text: `live`, or any value that `--from` takes. Default: the latest text
     #[arg(long, value_name = "TEXT")]
     pub to: Option<String>,
 }

@@ -15,10 +15,10 @@ const MAX_WEIGHT: usize = 22_000;
 /// The page that is asked for.
 #[derive(Args, Debug, Default, Deserialize)]
 pub struct Paging {
-    /// One page of a long answer
+    /// Print this page of a long result
     #[arg(long, value_name = "N")]
     page: Option<NonZeroUsize>,
-    /// From the end of the previous page. It fails if the earlier pages have changed since
+    /// The mark that was printed at the end of the previous page. With it, the command fails if the earlier pages have changed
     #[arg(long)]
     mark: Option<String>,
 }

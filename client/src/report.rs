@@ -50,7 +50,8 @@ pub fn thread(label: &str, place: Option<&str>, thread: &Thread) -> String {
     lines.extend(thread.paragraph.iter().filter(|all| all.trim() != passage.trim()).map(|all| said("Paragraph", all)));
     lines.extend(thread.suggestion.as_ref().map(suggestion));
     lines.extend(thread.comments.iter().map(comment));
-    let advice = "It is answered. Reply only if that is not enough, because a reply hands it back. A person resolves it.";
+    let advice = "This point is answered. Reply only if the answer is not enough, because a reply hands the point back to the authors. A \
+        person resolves the thread.";
     lines.extend((thread.your_turn && thread.state == "answered").then(|| advice.into()));
     lines.join("\n\n")
 }

@@ -29,9 +29,9 @@ pub async fn list(api: &Api, proposal: Uuid, like: Option<&str>) -> Result<(Stri
         format!("- {address}: {name}{}", if *author { " (an author, whose approval does not count)" } else { "" })
     };
     let advice = match (found.more, found.items.iter().all(|one| one.author), like) {
-        (true, ..) => Some("There may be more. Give `reviewers` a part of a name as `like`."),
+        (true, ..) => Some("There may be more. To narrow the list, use `reviewers` with part of a name as `like`."),
         (_, true, None) => Some("Nobody else can review it. A person must first invite somebody, or add a reader to a restricted design."),
-        _ => found.items.is_empty().then_some("Nobody who can review it matches."),
+        _ => found.items.is_empty().then_some("No reviewer matches."),
     };
     Ok((found.items.iter().map(row).chain(advice.map(str::to_owned)).collect::<Vec<_>>().join("\n"), json!(found)))
 }

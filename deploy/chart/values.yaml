@@ -2,27 +2,27 @@
 publicUrl: ""
 
 image:
-  # The image of `make package`, which the nodes must be able to pull or have loaded.
+  # The image that `make package` builds. The nodes must be able to pull it, or have it loaded already.
   repository: localhost/quorum
   # Default: the chart's version.
   tag: ""
   pullSecrets: []
 
-# The Secret and its key that hold DATABASE_URL. These are the ones that CloudNativePG creates for postgres.yaml.
+# The Secret and its key that hold DATABASE_URL. The defaults match the Secret that CloudNativePG creates for postgres.yaml.
 database:
   secret: quorum-db-app
   key: uri
 
-# More than one needs a bus, because processes hear of each other's changes through it.
+# More than one replica needs a bus, through which the processes tell each other about changes.
 replicas: 1
-# A NATS server that only Quorum can reach, such as nats://nats:4222. With it, updates roll without a pause.
+# A NATS server that only Quorum can reach, such as nats://nats:4222. With a bus, rolling updates need no downtime.
 # A password can come from envFrom: nats://quorum:$(NATS_PASSWORD)@nats:4222
 bus: ""
 
 # The networks of the ingress controller's pods, such as 10.244.0.0/16. Without them, all visitors share one rate limit.
 trustedProxies: ""
 
-# Other settings, by the variables' names in `quorum serve --help`.
+# Other settings, as environment variables. `quorum serve --help` lists them.
 env: {}
 # Secret settings, such as QUORUM_SECRETS_KEY and QUORUM_SMTP_URL: [{ secretRef: { name: quorum-settings } }]
 envFrom: []
@@ -30,9 +30,10 @@ envFrom: []
 ingress:
   enabled: true
   className: ""
-  # The Secret with the certificate. Empty: the controller's own.
+  # The Secret with the certificate. If empty, the ingress controller's default certificate is used.
   tlsSecret: quorum-tls
-  # The controller must pass websockets, request bodies of 32 MB and answers that take 90 seconds. These set that for ingress-nginx.
+  # The controller must pass websockets, request bodies of 32 MB and responses that take 90 seconds.
+  # These annotations configure ingress-nginx.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 32m
     nginx.ingress.kubernetes.io/proxy-read-timeout: "120"
@@ -44,7 +45,7 @@ resources:
   limits:
     memory: 1Gi
 
-# For example, the certificate of a company's authority, which SSL_CERT_FILE in env then names.
+# Extra volumes, for example for your company's CA certificate. Set SSL_CERT_FILE in env to the certificate's path.
 volumes: []
 volumeMounts: []
 
@@ -53,5 +54,5 @@ podAnnotations: {}
 nodeSelector: {}
 tolerations: []
 
-# Seconds that a stopping pod keeps serving while load balancers turn away from it.
+# Seconds that a stopping pod keeps serving while load balancers switch to other pods.
 shutdownNotice: 15

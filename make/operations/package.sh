@@ -48,16 +48,16 @@ shell_has_settings() {
     as_quorum quorum team create --slug payments --name Payments --admin ada@example.org
     as_quorum quorum ready
     # A slow disk makes another line wrong.
-    prints 'ok +secrets +The key opens' as_quorum sh -c 'quorum check || true'
+    prints 'ok +secrets +The key decrypts' as_quorum sh -c 'quorum check || true'
 }
 check "commands in a shell use the service's settings" shell_has_settings
 
 backs_up() {
     inside systemctl is-active quorum-backup.timer
     inside systemctl start quorum-backup.service
-    prints '[Cc]an be brought back' as_quorum sh -c 'quorum restore --drill /var/backups/quorum/*'
+    prints '[Cc]an be restored' as_quorum sh -c 'quorum restore --drill /var/backups/quorum/*'
 }
-check "the nightly backup can be brought back" backs_up
+check "the nightly backup can be restored" backs_up
 
 kept() {
     inside sh -c "sha256sum $settings $key /var/backups/quorum/*"

@@ -36,7 +36,8 @@ pub use settings::parse;
 
 /// Write design documents together, review them, approve them, merge them.
 ///
-/// One server and PostgreSQL. Every setting is a flag, an environment variable and a line in the settings file.
+/// Quorum runs as one server with a PostgreSQL database. You can give every setting as a flag, as an environment variable or in the
+/// settings file.
 #[derive(Debug, Parser)]
 #[command(name = "quorum", version, max_term_width = 110, arg = settings::file_argument())]
 pub struct Cli {
@@ -54,11 +55,11 @@ pub struct Cli {
 enum Command {
     /// Migrate the database, then serve pages, the REST API and sockets
     Serve(Box<ServeConfig>),
-    /// Try the settings of `serve`, and name those that are wrong
+    /// Test the settings of `serve`, and report any that are wrong
     ///
-    /// Tries the database, its schema and clock, the store of pictures, the bus, mail and the public URL. It changes no data.
+    /// Tests the database, its schema and clock, the picture store, the bus, mail, the public URL and the secrets key. It changes no data.
     ///
-    /// Exits with 0 if no line is wrong, and 1 otherwise.
+    /// Exits with 1 if any line of the report begins with "wrong", and with 0 otherwise.
     Check(Box<check::CheckArgs>),
     /// Ask the server on this machine whether it is ready
     ///
@@ -66,15 +67,15 @@ enum Command {
     Ready(ready::ReadyArgs),
     /// Migrate the database and exit
     Migrate(migrate::MigrateArgs),
-    /// Write all data and pictures to one file, while the server runs
+    /// Back up all data and pictures to one file. The server can keep running
     ///
     /// Exits with 0 if the backup is complete, 1 if it was written but lacks pictures, and 2 if it failed.
     Backup(backup::BackupArgs),
-    /// Fill an empty database from a backup, or prove with --drill that it could be done
+    /// Restore a backup into an empty database, or test a backup with --drill
     ///
     /// Exits with 0 if all is well, 1 if the data was restored but already had faults, and 2 if the restore failed.
     Restore(backup::restore::RestoreArgs),
-    /// Create, suspend and erase accounts, set passwords and release addresses
+    /// Create, suspend and erase accounts, set passwords and release e-mail addresses
     #[command(subcommand)]
     Account(account::AccountCommand),
     /// Set up company sign-in through OpenID Connect

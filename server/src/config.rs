@@ -96,7 +96,7 @@ pub struct ServeConfig {
     /// ends the wait. Default: 5 with --bus, otherwise 0
     #[arg(long, env = "QUORUM_SHUTDOWN_NOTICE", value_name = "SECONDS", help_heading = "Process")]
     pub shutdown_notice: Option<u64>,
-    /// Seconds that running requests get to finish after that
+    /// Seconds that running requests get to finish at shutdown, after the wait of --shutdown-notice
     #[arg(long, env = "QUORUM_SHUTDOWN_GRACE", default_value_t = 10, value_name = "SECONDS", help_heading = "Process")]
     pub shutdown_grace: u64,
 }

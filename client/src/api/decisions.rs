@@ -160,7 +160,7 @@ pub struct PassageEvent {
 
 impl Api {
     pub(crate) async fn standing(&self, place: &DesignRef) -> Result<WithJson<Standing>> {
-        self.get_if_offered(&format!("{}/standing", place.path()), "sum up a design's decisions").await
+        self.get_if_offered(&format!("{}/standing", place.path()), "summarise a design's decisions").await
     }
 
     /// Compares the named proposal, or else the one that made the design's text.
@@ -182,7 +182,7 @@ impl Api {
             None => (None, None),
         };
         let parameters = query(&[("version", version.as_deref()), ("proposal", proposal.as_deref()), ("quote", quote)]);
-        self.get_if_offered(&format!("{}/why?{parameters}", place.path()), "tell a passage's history").await
+        self.get_if_offered(&format!("{}/why?{parameters}", place.path()), "show a passage's history").await
     }
 
     /// Fails with `server-too-old` if the server does not have the address.

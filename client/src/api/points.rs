@@ -40,7 +40,7 @@ impl Api {
                 };
                 Ok(vec![self.post(&format!("{path}/{list}"), body).await?])
             }
-            (posted, _) => Ok(posted.map_err(|error| error.or_too_old("take several comments at once"))?.items),
+            (posted, _) => Ok(posted.map_err(|error| error.or_too_old("accept several comments at once"))?.items),
         }
     }
 
@@ -48,7 +48,7 @@ impl Api {
     pub(crate) async fn withdraw(&self, id: Uuid) -> Result<()> {
         let is_missing = |error: &Error| error.code == "not-found";
         let thread = self.request(Method::DELETE, &format!("/threads/{id}"), None, None).await;
-        match thread.map_err(|error| error.or_too_old("take a comment back")) {
+        match thread.map_err(|error| error.or_too_old("withdraw a comment")) {
             Err(error) if is_missing(&error) => self.request(Method::DELETE, &format!("/comments/{id}"), None, None).await.map(drop),
             done => done.map(drop),
         }

@@ -21,7 +21,7 @@ const MAX_PAGES: usize = 20;
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct Filter {
-    /// Only designs in this state. `proposed` includes the last three
+    /// Only designs in this state. `proposed` includes `rejected`, `deferred` and `closed`
     #[arg(long, value_parser = STATES)]
     pub state: Option<String>,
     /// Only designs with this label
@@ -30,7 +30,7 @@ pub(crate) struct Filter {
     /// Only designs that you own
     #[arg(long)]
     pub mine: bool,
-    /// The next page, after the cursor that the previous page ended with
+    /// Show the next page. Give the cursor that was printed at the end of the previous page
     #[arg(long, value_name = "CURSOR", allow_hyphen_values = true)]
     pub after: Option<String>,
 }

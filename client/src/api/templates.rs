@@ -12,10 +12,11 @@ use crate::Result;
 /// What a new design starts with, besides its text.
 #[derive(Args, Debug, Default)]
 pub(crate) struct Start {
-    /// A template's name or key, the team's own first. A new design gets its checklist, and its text unless a file gives that
+    /// Name or key of the template for a new design. The design gets the template's checklist, and also its text unless you push a file.
+    /// The team's templates take precedence over built-in ones
     #[arg(long, value_name = "NAME")]
     pub template: Option<String>,
-    /// A checklist's name or id for a new design, in place of the template's
+    /// Name or id of the checklist for a new design, instead of the template's checklist
     #[arg(long, value_name = "NAME")]
     pub checklist: Option<String>,
     /// Create the design so that only you can read it, until you add readers on its page

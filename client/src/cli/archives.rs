@@ -19,5 +19,5 @@ pub mod sync;
 mod writers;
 
 fn team(text: &str) -> Result<String, &'static str> {
-    slug(text).ok_or("use the slug from the team's address")
+    slug(text).ok_or("use the slug from the team's URL")
 }

@@ -12,10 +12,10 @@ use crate::{Error, Result};
 
 #[derive(Args, Debug)]
 pub struct Connection {
-    /// The server, such as `https://quorum.example.org`. By default that of `quorum login`
+    /// The server, such as `https://quorum.example.org`. Default: the one saved by `quorum login`
     #[arg(long, env = "QUORUM_SERVER", value_name = "URL")]
     pub(super) server: Option<PublicUrl>,
-    /// A token for that server. By default that of `quorum login`
+    /// A token for that server. Default: the one saved by `quorum login`
     #[arg(long, env = "QUORUM_TOKEN", hide_env_values = true)]
     token: Option<String>,
 }

@@ -17,10 +17,10 @@ use crate::{Error, Result, io, report};
 
 #[derive(Args, Debug)]
 pub struct Threads {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
-    /// Resolved threads too
+    /// Include resolved threads
     #[arg(long)]
     all: bool,
     #[command(flatten)]
@@ -43,7 +43,7 @@ pub async fn threads(connection: &Connection, Threads { subject, all, paging }: 
 pub struct Reply {
     /// The point's number, as `wait` or `threads` printed it
     point: usize,
-    /// Markdown, or `-` for standard input
+    /// Your message as Markdown, or `-` for standard input
     #[arg(required_unless_present = "done")]
     words: Option<String>,
     /// Answer that it is done. The thread stays open for the person who raised it
@@ -70,8 +70,8 @@ pub struct Accept {
 
 pub async fn accept(connection: &Connection, Accept { point }: Accept) -> Result<Output> {
     let (api, Point { thread, edition, about, .. }) = find_point(connection, point)?;
-    let edition =
-        edition.ok_or_else(|| Error::usage(format!("Point {point} ({about}) suggests no words. Answer it with “quorum reply”.")))?;
+    let edition = edition
+        .ok_or_else(|| Error::usage(format!("Point {point} ({about}) has no suggestion to accept. Answer it with “quorum reply”.")))?;
     api.post::<()>(&format!("/threads/{thread}/accept"), json!({ "edition": edition })).await?;
     Ok(Output::new(format!("Accepted point {point} ({about}). Pull to get it into your file."), json!({ "thread": thread })))
 }
@@ -83,15 +83,15 @@ fn find_point(connection: &Connection, number: usize) -> Result<(Api, Point)> {
 
 #[derive(Args, Debug)]
 pub struct Comment {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
-    /// Markdown, or `-` for standard input
+    /// Your message as Markdown, or `-` for standard input
     words: String,
-    /// The passage, as Markdown that occurs exactly once
+    /// The passage, quoted as Markdown. It must occur exactly once in the proposal
     #[arg(long, default_value = "", hide_default_value = true, allow_hyphen_values = true)]
     quote: String,
-    /// An open `blocking` thread prevents the merge
+    /// The kind of thread. An open `blocking` thread prevents the merge
     #[arg(long, default_value = "question", value_parser = ["question", "blocking", "suggestion", "nit", "praise"])]
     kind: String,
 }
@@ -102,15 +102,15 @@ pub async fn comment(connection: &Connection, Comment { subject, words, quote, k
 
 #[derive(Args, Debug)]
 pub struct Suggest {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
     /// A comment as Markdown, or `-` for standard input
     words: Option<String>,
-    /// The passage, as Markdown that occurs exactly once
+    /// The passage, quoted as Markdown. It must occur exactly once in the proposal
     #[arg(long, allow_hyphen_values = true)]
     old: String,
-    /// What is to stand in its place
+    /// The text that replaces the passage
     #[arg(long, allow_hyphen_values = true)]
     new: String,
 }
@@ -126,10 +126,11 @@ async fn start_thread(connection: &Connection, subject: &str, point: NewPoint) -
 
 #[derive(Args, Debug)]
 pub struct Review {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
-    /// A file, or `-` for standard input, with a JSON list of objects that have any of `quote`, `body`, `kind` and `replacement`
+    /// A JSON file with a list of comments, or `-` for standard input. Each comment can have the fields `quote`, `body`, `kind` and
+    /// `replacement`
     comments: PathBuf,
 }
 
@@ -146,7 +147,7 @@ async fn post(connection: &Connection, subject: &str, points: &[NewPoint]) -> Re
 
 #[derive(Args, Debug)]
 pub struct Withdraw {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
     /// The id that was printed for the thread or the reply, or a point's number
@@ -160,7 +161,7 @@ pub async fn withdraw(connection: &Connection, Withdraw { subject, id }: Withdra
         Err(_) => id.parse().map_err(|_| Error::usage(format!("“{id}” is neither an id nor a point's number.")))?,
     };
     subject.api.withdraw(id).await?;
-    Ok(Output::new("Taken back.", json!({ "id": id })))
+    Ok(Output::new("Withdrawn.", json!({ "id": id })))
 }
 
 fn read_words(words: Option<String>) -> Result<String> {

@@ -113,7 +113,10 @@ impl Files {
         }
         for Piece { location, file, .. } in &self.pieces {
             if io::read_text(location)? != *file {
-                return Err(Error::new("file", format!("{} was saved meanwhile. Nothing was changed. Pull again.", location.display())));
+                return Err(Error::new(
+                    "file",
+                    format!("{} was saved during the pull. Nothing was changed. Pull again.", location.display()),
+                ));
             }
         }
         let starts: Vec<usize> = self.pieces.iter().skip(1).map(|piece| piece.start).collect();

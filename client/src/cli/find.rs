@@ -14,8 +14,8 @@ use crate::{Result, invisible, report};
 
 #[derive(Args, Debug)]
 pub struct Filters {
-    /// By default the token's
-    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's address"))]
+    /// The team's slug. Default: the token's team
+    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's URL"))]
     team: Option<String>,
     #[command(flatten)]
     filter: Filter,
@@ -23,10 +23,10 @@ pub struct Filters {
 
 #[derive(Args, Debug)]
 pub struct Search {
-    /// Words or a question. A phrase in quotation marks, as in '"two zones"', must occur
+    /// Words or a question. To require an exact phrase, put it in quotation marks, as in '"two zones"'
     #[arg(required = true)]
     words: Vec<String>,
-    /// Correct no spelling
+    /// Do not correct spelling mistakes
     #[arg(long)]
     exact: bool,
     /// Only designs that have every word in one place
@@ -54,10 +54,10 @@ pub async fn search(connection: &Connection, Search { words, exact, every_word, 
 
 #[derive(Args, Debug)]
 pub struct Show {
-    /// Such as `D-12`, `D-12@v3` or `D-12/P-4`, or a file for its text on the server
+    /// A name such as `D-12`, `D-12@v3` or `D-12/P-4`. If you name a file, its text on the server is printed
     #[arg(value_name = "NAME")]
     subject: String,
-    /// A proposal's revision instead of its live text
+    /// Print this revision of the proposal instead of its live text
     #[arg(long, value_name = "N")]
     revision: Option<u32>,
 }
@@ -92,7 +92,7 @@ pub async fn open(connection: &Connection, Open { subject }: Open) -> Result<Out
     };
     let url = format!("{}{}{rest}", api.server, place.path());
     if open::that_detached(&url).is_err() {
-        warn("No browser could be started. Open this address yourself.");
+        warn("No browser could be started. Open this URL yourself.");
     }
     Ok(Output::new(&url, json!({ "url": url })))
 }

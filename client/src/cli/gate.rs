@@ -17,10 +17,11 @@ mod texts;
 
 #[derive(Args, Debug)]
 pub struct Gate {
-    /// Such as `payments/D-12`, `payments/D-12@v3` or `payments/D-12/P-4`. With `--named-in`, only the team
+    /// A name such as `payments/D-12`, `payments/D-12@v3` or `payments/D-12/P-4`. With `--named-in`, give only the team
     #[arg(value_name = "TEAM/DESIGN")]
     name: String,
-    /// A pull request: JSON with `title`, `body` and `branch`, GitHub's event file, or a text whose first line is the title
+    /// A file that describes a pull request: JSON with `title`, `body` and `branch`, GitHub's event file, or a text whose first line is the
+    /// title
     #[arg(long, value_name = "FILE")]
     named_in: Option<PathBuf>,
     /// Fail if the pull request names no design

@@ -25,7 +25,7 @@ pub struct Login {
 
 #[derive(Args, Debug)]
 pub struct Logout {
-    /// The server. By default all
+    /// The server. Default: all servers
     #[arg(value_name = "URL")]
     address: Option<PublicUrl>,
     /// Print the result, or the error, as JSON
@@ -83,7 +83,8 @@ pub fn saved_logins() -> Result<Vec<SavedLogin>> {
 }
 
 fn save(logins: &[SavedLogin]) -> Result<()> {
-    let file = file().ok_or_else(|| Error::usage("There is no home folder for the token. Set QUORUM_SERVER and QUORUM_TOKEN instead."))?;
+    let file =
+        file().ok_or_else(|| Error::usage("There is no home folder to save the token in. Set QUORUM_SERVER and QUORUM_TOKEN instead."))?;
     io::replace(&file, format!("{:#}\n", json!(logins)).as_bytes())
 }
 

@@ -51,10 +51,10 @@ pub struct Check {
     /// Print the full report as JSON. For several files, prints a list of `file` and `report`
     #[arg(long)]
     json: bool,
-    /// Fail if a file has no `architecture` block, or a block with that word misspelt
+    /// Fail if a file has no `architecture` block, or has a block in which the word `architecture` is misspelt
     #[arg(long)]
     require: bool,
-    /// Print every question and every unfilled property, instead of at most three questions and one line
+    /// Print every question and every unfilled property, instead of at most three questions and a one-line summary
     #[arg(long)]
     all: bool,
     #[command(flatten)]

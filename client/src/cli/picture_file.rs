@@ -17,4 +17,4 @@ pub fn pointed_to(bytes: &[u8]) -> Option<&str> {
     pointer.lines().find_map(|line| line.strip_prefix("oid sha256:")).filter(|hash| hash.len() == 64)
 }
 
-pub const POINTER: &str = "is only a pointer of Git LFS. Run “git lfs pull” first.";
+pub const POINTER: &str = "is only a Git LFS pointer. Run “git lfs pull” first.";

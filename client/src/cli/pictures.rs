@@ -100,7 +100,9 @@ pub fn changed(link: &Link, mut pictures: Vec<LocalPicture>, is_forced: bool) ->
         let (address, is_changed) = (&picture.address, picture.is_changed(link));
         let is_older = is_changed && !is_forced && picture.is_older(link);
         if is_older {
-            warn(&format!("The picture {address} is one that you have replaced since, so it was not sent. To send it, add --force."));
+            warn(&format!(
+                "The picture {address} is an older version that you have since replaced, so it was not sent. To send it, add --force."
+            ));
         }
         is_changed && !is_older
     });

@@ -26,10 +26,10 @@ pub struct Pull {
     /// Start a new file from a design or a proposal, such as `D-12` or `D-12/P-4`
     #[arg(long, value_name = "NAME")]
     from: Option<Name>,
-    /// Keep this side's words in the conflicts that the last push or pull printed
+    /// Resolve the conflicts that the last push or pull printed: keep your text (`mine`) or the server's (`theirs`)
     #[arg(long, value_enum, conflicts_with = "from")]
     keep: Option<Side>,
-    /// Treat whatever the file lacks as deleted on purpose, even if the file is empty, unrelated or an older copy
+    /// Treat any text that is missing from the file as deleted on purpose, even if the file is empty, unrelated or an older copy
     #[arg(long, conflicts_with = "from")]
     force: bool,
 }
@@ -98,7 +98,7 @@ async fn start(connection: &Connection, checkout: &mut Checkout, file: &Path, na
     } else if match_last_line_end(io::read_text(file)?.text, &base) != base {
         let advice =
             format!("Pull into a new file, or propose this one with “quorum push {} --design D-{}”.", file.display(), place.design);
-        return Err(Error::new("file", format!("{} has another text than {name}, and was not changed. {advice}", file.display())));
+        return Err(Error::new("file", format!("{} differs from {name}, and was not changed. {advice}", file.display())));
     }
     let mut link = Link::new(&api, vec![LinkedFile::new(path)], place, proposal, base);
     let files = link.trace(&checkout.root, true)?.0.joined();
@@ -116,8 +116,8 @@ fn describe(link: &Link, is_changed: bool, has_own_changes: bool, was_behind: bo
     let mut text = vec![if is_changed { format!("Pulled {source}.") } else { format!("Nothing new in {source}.") }];
     text.extend(has_own_changes.then(|| "Your own changes are not pushed yet.".into()));
     if was_behind {
-        text.push(format!("{file} looked like an older copy, so the changes that it lacked are back."));
-        text.push(format!("If you undid them on purpose, do so again and run “quorum push {file} --force”."));
+        text.push(format!("{file} looked like an older copy, so the changes that it lacked were restored."));
+        text.push(format!("If you undid them on purpose, undo them again and run “quorum push {file} --force”."));
     }
     let data = json!({ "name": name.to_string(), "changed": is_changed, "unpushed": has_own_changes, "behind": was_behind });
     Output::new(text.join(" "), data)

@@ -28,19 +28,20 @@ mod proposal;
 
 #[derive(Args, Debug)]
 pub struct Push {
-    /// A Markdown file. Several become one design, in this order; afterwards any one of them means all
+    /// One or more Markdown files. Several files are joined into one design, in this order. After that, naming any one of them pushes them
+    /// all
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// The team of a new design. By default the token's
-    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's address"))]
+    /// The team of a new design. Default: the token's team
+    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's URL"))]
     team: Option<String>,
     /// Make these files the text of a design, such as `D-12`. An accepted design gets a new proposal
     #[arg(long, value_name = "DESIGN", conflicts_with = "team")]
     design: Option<Name>,
-    /// Create a design, even if these files look like those of another, have replaced them, or have the path of a restricted one
+    /// Create a new design, even if the files resemble or have replaced another design's files, or have the path of a restricted design
     #[arg(long, conflicts_with = "design")]
     new: bool,
-    /// The title of the draft or the proposal. By default the first heading, or the design's title
+    /// The title of the draft or the proposal. Default: the first heading, or the design's title
     #[arg(long)]
     title: Option<String>,
     /// The reason for a new proposal
@@ -48,7 +49,8 @@ pub struct Push {
     why: String,
     #[command(flatten)]
     start: Start,
-    /// Treat whatever the file lacks as deleted on purpose, even if the file is empty, unrelated or an older copy, and send git's conflict markers
+    /// Treat any text that is missing from the file as deleted on purpose, even if the file is empty, unrelated or an older copy. Also push
+    /// a file that contains git conflict markers
     #[arg(long)]
     force: bool,
 }
@@ -74,9 +76,10 @@ pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
     };
     let (place, file) = (link.place(), push.files[0].display());
     match update(&api, &mut checkout, link, &push, last).await {
-        Err(error) if error.status == Some(404) && api.get::<Design>(&place.path()).await.is_err() => {
-            Err(Error { detail: format!("{error} If D-{} was deleted, “quorum unlink {file}” frees the file.", place.design), ..error })
-        }
+        Err(error) if error.status == Some(404) && api.get::<Design>(&place.path()).await.is_err() => Err(Error {
+            detail: format!("{error} If D-{} was deleted, run “quorum unlink {file}” and push again.", place.design),
+            ..error
+        }),
         done => done,
     }
 }
@@ -180,16 +183,16 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
     if push.start.restricted {
         // During an upgrade, an older process may have taken the request.
         checkout.remember(&link)?;
-        require_restricted(&api, &link, "The server created it so that the whole team can read it.").await?;
+        require_restricted(&api, &link, "The server ignored --restricted, so the whole team can read it.").await?;
     }
     finish(&api, checkout, link, changes, pictures, push).await
 }
 
 fn check_markers(local: &Files, base: &str, is_forced: bool) -> Result<()> {
     let Some(found) = markers::find(&local.text, base) else { return Ok(()) };
-    let finding = format!("{} has the markers of a conflict in git.", local.locate(&local.text, &[found.byte])[0]);
+    let finding = format!("{} contains git conflict markers.", local.locate(&local.text, &[found.byte])[0]);
     if !is_forced && !found.is_in_code {
-        return Err(Error::new("conflict-markers", format!("{finding} Nothing was sent. Resolve it, or add --force.")));
+        return Err(Error::new("conflict-markers", format!("{finding} Nothing was sent. Resolve the conflict, or add --force.")));
     }
     warn(&finding);
     Ok(())
@@ -236,7 +239,8 @@ async fn earlier_versions(api: &Api, place: &DesignRef) -> Result<Vec<String>> {
 /// The title is part of a push's key.
 fn advise(mut error: Error) -> Error {
     if error.code == "key-in-use" {
-        error.detail = "This push was cut off before. If “quorum list” does not show its result, push with another --title.".into();
+        error.detail =
+            "An earlier attempt at this push was interrupted. If “quorum list” does not show its result, push with another --title.".into();
     }
     error
 }

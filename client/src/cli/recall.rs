@@ -11,7 +11,7 @@ use crate::{Result, overview, report};
 
 #[derive(Args, Debug)]
 pub struct Named {
-    /// Such as `D-12`, `D-12@v3` or `D-12/P-4`, or a file that was pushed
+    /// A name such as `D-12`, `D-12@v3` or `D-12/P-4`, or a file that was pushed
     #[arg(value_name = "NAME")]
     subject: String,
 }
@@ -48,7 +48,7 @@ pub async fn diff(connection: &Connection, Diff { named, sides, paging }: Diff) 
 pub struct Why {
     #[command(flatten)]
     named: Named,
-    /// Only the passages with these words of the accepted text
+    /// Show only the passages of the accepted text that contain these words
     #[arg(long, allow_hyphen_values = true)]
     quote: Option<String>,
     #[command(flatten)]

@@ -21,16 +21,17 @@ use crate::{Error, Result, report, reviewers};
 
 #[derive(Args, Debug)]
 pub struct Sending {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
-    /// E-mail addresses or @groups, with commas or repeated. Earlier reviewers and owners are asked anyway
+    /// Who should review: e-mail addresses or @groups. Separate them with commas, or repeat the option. Earlier reviewers and owners are
+    /// always asked
     #[arg(long, value_name = "REVIEWER", value_delimiter = ',')]
     to: Vec<String>,
     /// What changed, and what you want to know
     #[arg(long, default_value = "", hide_default_value = true)]
     note: String,
-    /// A date such as 2027-01-31
+    /// The date by which you need the reviews, such as 2027-01-31
     #[arg(long, default_value = "", hide_default_value = true, value_name = "DATE")]
     due: String,
     /// Only the wording changed, so approvers can carry their approval forward
@@ -54,10 +55,10 @@ pub async fn send(connection: &Connection, Sending { subject, to, note, due, edi
 
 #[derive(Args, Debug)]
 pub struct Reviewers {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
-    /// A part of a name or an address
+    /// List only reviewers whose name or e-mail address contains this text
     #[arg(long)]
     like: Option<String>,
 }
@@ -70,7 +71,7 @@ pub async fn reviewers(connection: &Connection, Reviewers { subject, like }: Rev
 
 #[derive(Args, Debug)]
 pub struct Wait {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
     /// What to wait for
@@ -83,9 +84,9 @@ pub struct Wait {
 
 #[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
 enum Until {
-    /// A point to answer, a request for your review, a review, a conflict, all approvals, or the end
+    /// A point to answer, a request for your review, a new review, a conflict, the last required approval, or the end of the review
     Turn,
-    /// The merge
+    /// The merge of the proposal
     Merged,
 }
 
@@ -98,7 +99,7 @@ pub async fn wait(connection: &Connection, Wait { subject, until, timeout: secon
         let is_over = if until == Until::Merged { standing.has_ended() } else { standing.has_news(&seen) };
         let step = report::turn::next_step(standing);
         if next_step.replace(step.clone()) != step && standing.is_stalled() && !is_over {
-            warn(&format!("It waits for you. {}", step.unwrap_or_default()));
+            warn(&format!("The proposal is waiting for you. {}", step.unwrap_or_default()));
         }
         is_over
     };
@@ -120,7 +121,7 @@ pub async fn wait(connection: &Connection, Wait { subject, until, timeout: secon
 
 #[derive(Args, Debug)]
 pub struct Status {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: Option<String>,
 }
@@ -134,7 +135,7 @@ pub async fn status(connection: &Connection, Status { subject }: Status) -> Resu
     let (subject, mut lines, mut data) = (Subject::find(connection, &subject).await?, Vec::new(), json!({}));
     let local = subject.read()?;
     if local.as_ref().is_some_and(|(_, link)| link.proposal.is_none()) {
-        lines.push(format!("It follows the accepted text of D-{}.", subject.place.design));
+        lines.push(format!("The file follows the accepted text of D-{}.", subject.place.design));
     } else {
         let id = subject.proposal().await?.id;
         let standing = ReviewState::load(&subject.api, id).await?;
@@ -161,13 +162,13 @@ pub async fn status(connection: &Connection, Status { subject }: Status) -> Resu
 
 #[derive(Args, Debug)]
 pub struct Conflicts {
-    /// A file, or a proposal such as `D-12/P-4`
+    /// The design's file, or a proposal such as `D-12/P-4`
     #[arg(value_name = "FILE")]
     subject: String,
     /// Resolve the conflict with this id
     #[arg(long, value_name = "ID", requires = "keep")]
     resolve: Option<Uuid>,
-    /// The side to keep: the proposal's, or the accepted text's
+    /// Which text to keep: the proposal's (`mine`) or the accepted text (`theirs`)
     #[arg(long, value_enum, requires = "resolve")]
     keep: Option<Side>,
 }

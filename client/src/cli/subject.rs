@@ -37,7 +37,9 @@ impl Subject {
 
     pub async fn proposal(&self) -> Result<ProposalRef> {
         match &self.file {
-            Some((file, link)) => link.proposal.ok_or_else(|| Error::usage(format!("{file} has no open proposal. Change it, and push."))),
+            Some((file, link)) => {
+                link.proposal.ok_or_else(|| Error::usage(format!("{file} has no open proposal. To open one, edit the file and push it.")))
+            }
             None => self.api.find_proposal(&self.place, self.part).await,
         }
     }

@@ -12,10 +12,10 @@ use crate::name::slug;
 
 #[derive(Args, Debug)]
 pub struct Templates {
-    /// Print the text of the template with this name or key, the team's own first
+    /// Print the text of the template with this name or key. The team's templates take precedence over built-in ones
     name: Option<String>,
-    /// By default the token's
-    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's address"))]
+    /// The team's slug. Default: the token's team
+    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's URL"))]
     team: Option<String>,
 }
 
@@ -39,8 +39,8 @@ pub struct New {
     title: String,
     #[command(flatten)]
     start: Start,
-    /// By default the token's
-    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's address"))]
+    /// The team's slug. Default: the token's team
+    #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's URL"))]
     team: Option<String>,
 }
 

@@ -19,7 +19,7 @@ use crate::{Error, Result};
 
 #[derive(Args, Debug)]
 pub struct Unlink {
-    /// It may be deleted already. One of several joined files means all
+    /// The file, even if you have already deleted it. If the design has several files, all of them are unlinked
     file: PathBuf,
 }
 
@@ -33,8 +33,11 @@ pub async fn run(connection: &Connection, Unlink { file }: Unlink) -> Result<Out
         Link::new(&api, vec![LinkedFile::new(checkout.relative(&file)?)], api.place(&name).await?, None, String::new())
     };
     let names = part(connection, &mut checkout, &link).await?;
-    let text =
-        format!("D-{} no longer has {}. Neither was changed, and a push from here now makes a new design.", link.design, names.join(", "));
+    let text = format!(
+        "D-{} is no longer linked to {}. No text was changed. The next push from here creates a new design.",
+        link.design,
+        names.join(", ")
+    );
     Ok(Output::new(
         text + " Other checkouts that have pushed or pulled it keep their link.",
         json!({ "design": link.design, "files": names }),
@@ -60,7 +63,7 @@ pub async fn part(connection: &Connection, checkout: &mut Checkout, link: &Link)
         Err(error) if error.is_temporary() => return Err(error),
         // A deleted design has forgotten its files already.
         Err(error) if error.status != Some(404) => {
-            warn(&format!("Only this checkout forgets it, so a new design needs “push --new”. {error}"));
+            warn(&format!("The file was unlinked only in this checkout. To create a new design, use “push --new”. {error}"));
         }
         _ => {}
     }

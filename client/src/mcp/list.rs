@@ -19,16 +19,16 @@ fn recalling() -> Vec<Tool> {
     let tools = [
         tool(
             "find",
-            "Search the team's designs, rejected ones too, and their decisions and comments, best first. Without a query, list the newest.",
+            "Search the team's designs (including rejected ones), decisions and comments. Without a query, list the newest designs.",
             json!({
-                "query": text("Words or a question; a phrase in quotation marks must occur"), "exact": flag("Correct no spelling"),
-                "state": { "type": "string", "enum": STATES }, "after": text("From the end of the previous list"),
+                "query": text("Words or a question. Put an exact phrase in quotation marks"), "exact": flag("Do not correct spelling"),
+                "state": { "type": "string", "enum": STATES }, "after": text("The cursor at the end of the previous list"),
             }),
             &[],
         ),
         tool(
             "decision",
-            "Read what holds today: a design's decision, risks, follow-ups and amendments. A version gives the reviews of its merge.",
+            "Read a design's current decision, risks, follow-ups and amendments. Name a version to read the reviews behind its merge.",
             json!({ "name": name }),
             &["name"],
         ),
@@ -37,15 +37,15 @@ fn recalling() -> Vec<Tool> {
             "Show what a proposal or a version changes.",
             json!({
                 "name": name, "from": text("accepted (default), a revision such as 2, or a version such as v3"),
-                "to": text("live (default), or like `from`"),
+                "to": text("live (default), or any value that `from` takes"),
             }),
             &["name"],
         ),
-        tool("related", "List up to five decided designs that resemble one, with their decisions.", json!({ "name": name }), &["name"]),
+        tool("related", "List up to five decided designs similar to this one, with their decisions.", json!({ "name": name }), &["name"]),
         tool(
             "why",
-            "Tell how accepted passages came to be. A proposal gives those that it changes, and rival proposals.",
-            json!({ "name": name, "quote": text("Words of the accepted text") }),
+            "Show the history of accepted passages. For a proposal, show the passages that it changes and competing proposals.",
+            json!({ "name": name, "quote": text("Only passages that contain these words") }),
             &["name"],
         ),
     ];
@@ -54,23 +54,28 @@ fn recalling() -> Vec<Tool> {
 
 fn reading() -> Vec<Tool> {
     let (name, proposal) = (text("D-12, D-12@v3 or D-12/P-4"), text("D-12/P-4"));
-    let wait =
-        json!({ "type": "integer", "minimum": 0, "maximum": super::read::MAX_WAIT_SECONDS, "description": "Seconds to wait for it" });
+    let wait = json!({ "type": "integer", "minimum": 0, "maximum": super::read::MAX_WAIT_SECONDS, "description": "Seconds to wait" });
     let tools = [
         tool(
             "read",
-            "Read a design's state and decision, then the Markdown of its text, a version or a proposal. A long text gives its outline.",
+            "Read a design's state and decision, then the Markdown of the design, version or proposal. A long text returns its outline.",
             json!({
-                "name": name, "revision": { "type": "integer", "description": "Of a proposal, instead of its live text" },
-                "section": text("A heading, Parent > Heading, or * for all: only the Markdown"), "outline": flag("Only the headings"),
+                "name": name, "revision": { "type": "integer", "description": "Read this revision of a proposal instead of its live text" },
+                "section": text("Return only this section's Markdown: a heading, Parent > Heading, or * for the whole text"),
+                "outline": flag("Only the headings"),
             }),
             &["name"],
         ),
-        tool("templates", "List the team's templates and checklists, or read a template.", json!({ "name": text("A template") }), &[]),
+        tool(
+            "templates",
+            "List the team's templates and checklists, or read a template.",
+            json!({ "name": text("The template to read") }),
+            &[],
+        ),
         tool(
             "points",
             "List a proposal's open threads, with their passages and replies, and its conflicts with the accepted text.",
-            json!({ "proposal": proposal, "resolved": flag("Resolved threads too") }),
+            json!({ "proposal": proposal, "resolved": flag("Include resolved threads") }),
             &["proposal"],
         ),
         tool(
@@ -87,8 +92,8 @@ fn reading() -> Vec<Tool> {
         ),
         tool(
             "findings",
-            "Analyse what fails in the `architecture` blocks of a proposal, or of a text that is not saved.",
-            json!({ "proposal": proposal, "markdown": text("Instead of a proposal") }),
+            "Report failure risks in the `architecture` blocks of a proposal or of unsaved Markdown.",
+            json!({ "proposal": proposal, "markdown": text("Text to analyse instead of a proposal") }),
             &[],
         ),
         tool(
@@ -102,23 +107,25 @@ fn reading() -> Vec<Tool> {
 }
 
 fn drafting() -> Vec<Tool> {
-    let edit = json!({ "type": "object", "properties": { "old": text("Occurs exactly once"), "new": { "type": "string" } }, "required": ["old", "new"] });
-    let kinds = json!({ "type": "string", "enum": ["question", "blocking", "suggestion", "nit", "praise"] });
     let string = json!({ "type": "string" });
+    let old = text("Text that occurs exactly once");
+    let edit = json!({ "type": "object", "properties": { "old": old, "new": string }, "required": ["old", "new"] });
+    let kinds = json!({ "type": "string", "enum": ["question", "blocking", "suggestion", "nit", "praise"] });
     let point = json!({ "type": "object", "properties": { "quote": string, "body": string, "kind": string, "replacement": string } });
     let create = tool(
         "create",
         "Create a design from Markdown or a template. With `design`, open a proposal to change its accepted text instead, then use `edit`.",
         json!({
-            "markdown": text("A new design's text"), "title": text("By default the first heading"),
-            "template": text("Gives its checklist, and its text without `markdown`"), "checklist": text("Instead of the template's"),
+            "markdown": text("A new design's text"), "title": text("Default: the first heading"),
+            "template": text("Supplies the checklist, and the text if `markdown` is omitted"),
+            "checklist": text("Replaces the template's checklist"),
             "restricted": flag("Hide a new design from the team"), "design": text("D-12"), "why": text("The reason for the change"),
         }),
         &[],
     );
     let edit = tool(
         "edit",
-        "Replace passages of a proposal's text, all or none. Other people's typing and threads stay in place.",
+        "Replace passages of a proposal's text. If one edit fails, none is applied. Other people's edits and threads are kept.",
         json!({ "proposal": text("D-12/P-4"), "edits": { "type": "array", "items": edit } }),
         &["proposal", "edits"],
     );
@@ -126,31 +133,33 @@ fn drafting() -> Vec<Tool> {
         "comment",
         "Start a thread on a passage or on the whole proposal. With `replacement`, suggest new words for the passage.",
         json!({
-            "proposal": text("D-12/P-4"), "quote": text("Markdown that occurs exactly once"), "body": text("Markdown"), "kind": kinds,
-            "replacement": string, "comments": { "type": "array", "items": point, "description": "Several as one review, all or none" },
+            "proposal": text("D-12/P-4"), "quote": text("The passage, as Markdown that occurs exactly once"),
+            "body": text("Markdown"), "kind": kinds, "replacement": string,
+            "comments": { "type": "array", "items": point, "description": "Several comments as one review. If one fails, none is posted" },
         }),
         &["proposal"],
     );
     let answer = tool(
         "answer",
-        "Reply in a thread, answer its point with an outcome, or accept its suggestion. The thread stays open for who raised it.",
+        "Reply in a thread, answer its point with an outcome, or accept its suggestion. The thread stays open for the person who raised \
+         it.",
         json!({
             "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do"] },
-            "accept": { "type": "integer", "description": "The edition of its suggestion to apply" },
+            "accept": { "type": "integer", "description": "Apply this edition of the thread's suggestion" },
         }),
         &["thread"],
     );
-    let withdraw = tool("withdraw", "Take back your own thread or reply, until somebody answers it.", json!({ "id": string }), &["id"]);
+    let withdraw = tool("withdraw", "Withdraw your own thread or reply, if nobody has answered it yet.", json!({ "id": string }), &["id"]);
     vec![writing(create, false), writing(edit, true), writing(comment, false), writing(answer, true), writing(withdraw, true)]
 }
 
 fn answering() -> Vec<Tool> {
     let resolve = tool(
         "resolve_conflict",
-        "Settle a conflict with the accepted text: keep `mine`, take `theirs`, or write `new` text.",
+        "Resolve a conflict with the accepted text: keep `mine`, take `theirs`, or write `new` text.",
         json!({
             "proposal": text("D-12/P-4"), "conflict": text("The conflict's id"),
-            "resolution": { "type": "string", "enum": ["mine", "theirs", "new"] }, "text": text("With `new`"),
+            "resolution": { "type": "string", "enum": ["mine", "theirs", "new"] }, "text": text("The text for the resolution `new`"),
         }),
         &["proposal", "conflict", "resolution"],
     );
@@ -159,7 +168,7 @@ fn answering() -> Vec<Tool> {
         "Send a proposal's text for review as a new revision. Earlier reviewers are asked again.",
         json!({
             "proposal": text("D-12/P-4"), "to": { "type": "array", "items": text("An e-mail address or @group") },
-            "note": text("What changed, and what you want to know"), "due": text("Such as 2027-01-31"),
+            "note": text("What changed, and what you want to know"), "due": text("A date such as 2027-01-31"),
         }),
         &["proposal"],
     );

@@ -38,7 +38,7 @@ pub(super) async fn read(api: &Api, Read { name, revision, section, outline: wan
     let choose = move || match section.as_deref() {
         None if wants_outline => Ok(sections::outline(&text)),
         None if text.len() > MAX_UNASKED_BYTES => Ok(format!(
-            "This text is long: {}. Read one `section`, which includes those below it, or * for all.\n\n{}",
+            "This text is long: {}. Read one `section`, which includes its subsections, or give * for the whole text.\n\n{}",
             sections::size(&text),
             sections::outline(&text)
         )),
@@ -117,8 +117,8 @@ pub async fn turn(api: &Api, Turn { proposal, wait, until_merged }: Turn) -> Res
         _ if standing.has_ended() => "The review has ended.",
         (true, true) => "Not yet. It is not merged, and it is your turn.",
         (true, false) => "It is your turn.",
-        (false, false) if standing.is_asked => "Only the verdict is left, so tell the user. Call again with `wait` to hear of answers.",
-        (false, false) if standing.has_news(&seen) => "It is its authors' turn, not yours.",
+        (false, false) if standing.is_asked => "Only the verdict is left, so tell the user. To wait for replies, call again with `wait`.",
+        (false, false) if standing.has_news(&seen) => "It is the authors' turn, not yours.",
         (false, _) => "Not yet. Call again with `wait`.",
     };
     Ok(format!("{lead}\n\n{}", report::turn::standing(&standing, standing.points.iter().map(|thread| describe_thread(thread)).collect())))

@@ -14,7 +14,9 @@ pub fn outline(text: &str) -> String {
     };
     let rows: Vec<String> = sections.iter().enumerate().filter_map(row).collect();
     let opening = sections.first().map(|first| first.text).filter(|opening| !opening.trim().is_empty());
-    let opening = opening.map(|opening| format!("Before the first heading: {}, with which * begins.\n", size(opening))).unwrap_or_default();
+    let opening = opening
+        .map(|opening| format!("Before the first heading: {}. To read that part, ask for the section *.\n", size(opening)))
+        .unwrap_or_default();
     if rows.is_empty() { "It has no headings.".into() } else { opening + &rows.join("\n") }
 }
 

@@ -33,7 +33,7 @@ pub async fn create(api: &Api, Create { markdown, title, template, checklist, de
             (created.proposal, created.warnings)
         }
         (Some(_), ..) if restricted => {
-            return Err(Error::usage("Only a new design can be `restricted`. A change has the readers of its design."));
+            return Err(Error::usage("Only a new design can be `restricted`. A proposal has the same readers as its design."));
         }
         (Some(_), ..) if start.is_named() => return Err(Error::usage("Only a new design takes a `template` or a `checklist`.")),
         (Some(design), None, Some(title)) => {
@@ -97,7 +97,7 @@ pub struct Withdraw {
 
 pub async fn withdraw(api: &Api, Withdraw { id }: Withdraw) -> Result<String> {
     api.withdraw(id).await?;
-    Ok("Taken back.".into())
+    Ok("Withdrawn.".into())
 }
 
 #[derive(Deserialize)]
@@ -123,10 +123,10 @@ pub async fn answer(api: &Api, Answer { thread, body, outcome, accept }: Answer)
         ));
     }
     if !body.is_empty() || outcome.is_some() {
-        return Err(Error::usage("`accept` answers the point by itself. Post other words in a call of their own."));
+        return Err(Error::usage("`accept` answers the point by itself. To add a reply, make a separate call."));
     }
     api.post::<()>(&format!("/threads/{thread}/accept"), json!({ "edition": edition })).await?;
-    Ok("The suggestion is in the text.".into())
+    Ok("The suggestion was applied to the text.".into())
 }
 
 #[derive(Deserialize)]
@@ -141,7 +141,7 @@ pub struct Resolve {
 pub async fn resolve_conflict(api: &Api, Resolve { proposal, conflict, resolution, text }: Resolve) -> Result<String> {
     let id = find_proposal(api, &proposal).await?.1.id;
     api.post::<()>(&format!("/proposals/{id}/conflicts/{conflict}/resolve"), json!({ "resolution": resolution, "text": text })).await?;
-    Ok("Resolved. The proposal needs a new revision.".into())
+    Ok("Resolved. The proposal needs a new revision, so `send` it again.".into())
 }
 
 #[derive(Deserialize)]

@@ -8,11 +8,12 @@ use crate::api::search::{Correction, Designs, ListedDesign};
 /// Enough to tell whether a design is worth reading.
 const MAX_DECISION_CHARS: usize = 300;
 
-const NONE_FOUND: &str = "No similar decided design was found. This compares only words, so also search for its subject in other words.";
+const NONE_FOUND: &str = "No similar decided design was found. Only words are compared, so also search for the subject in other terms.";
 
 pub fn designs(Designs { items, next, corrections }: &Designs) -> String {
-    let correction =
-        |Correction { typed, used }: &Correction| format!("Searched for “{used}” instead of “{typed}”. The option `exact` undoes that.");
+    let correction = |Correction { typed, used }: &Correction| {
+        format!("Searched for “{used}” instead of “{typed}”. To search for what you typed, use the option `exact`.")
+    };
     let empty = (items.is_empty() && next.is_none()).then(|| "No design matches.".to_owned());
     let more = next.as_ref().map(|next| format!("There are more, after {next}"));
     let lines = corrections.iter().flatten().map(correction).chain(items.iter().map(design)).chain(empty).chain(more);

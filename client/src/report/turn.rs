@@ -23,15 +23,17 @@ pub fn next_step(standing: &ReviewState) -> Option<String> {
         } else {
             "Read it, and comment. If you have no new point, tell the user, and do not wait again."
         };
-        let lead = format!("{asked} {work} The request stays open until a person approves or requests changes at the address above.");
+        let lead = format!("{asked} {work} The request stays open until a person approves or requests changes at the URL above.");
         return Some(paragraphs([lead].into_iter().chain(standing.request.iter().flat_map(request)), ""));
     }
     let NextStep { step, yours, sentence } = standing.proposal.next.as_ref()?;
     let advice = match step.as_str() {
         _ if !yours => "",
-        "ask_reviewer" => " Nobody is asked for the missing approval. `reviewers` lists whom to `send` it to.",
+        "ask_reviewer" => {
+            " Nobody is asked for the missing approval. Use `reviewers` to see who can review, then `send` the proposal to them."
+        }
         "meet_checks" => " `gate` lists them.",
-        "merge" | "merge_later" | "review" | "send_answers" => " A person does that, at the address above.",
+        "merge" | "merge_later" | "review" | "send_answers" => " A person does that, at the URL above.",
         _ => "",
     };
     Some(format!("{sentence}.{advice}"))

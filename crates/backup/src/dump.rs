@@ -71,7 +71,7 @@ async fn read_schema(db: &mut PgConnection) -> Result<Schema> {
     let (tables, foreign): (Vec<_>, Vec<_>) =
         catalogue::list_tables(db).await?.into_iter().partition(|table| is_newer || catalogue::is_ours(&table.name));
     let migration = applied.filter(|_| tables.iter().any(|table| table.name == "audit")).ok_or_else(|| {
-        BackupError::Refused("This database holds no data of Quorum, so there is nothing to back up. Check DATABASE_URL.".into())
+        BackupError::Refused("This database holds no Quorum data, so there is nothing to back up. Check DATABASE_URL.".into())
     })?;
     Ok(Schema { migration, tables, foreign: foreign.into_iter().map(|table| table.name).collect() })
 }

@@ -19,7 +19,7 @@ pub const SKIPPED_NUMBERS: i32 = 100;
 /// PostgreSQL still lists the connections of a process for a moment after it has ended.
 const EXIT_DELAY: Duration = Duration::from_secs(5);
 /// A copy has the original's secrets, so receivers would take a trial for the real thing: a merge there would turn a pull request green.
-const OFF_IN_A_COPY: &str = "This Quorum is a restored copy. If you switch the connection on, it sends to the same place as the original.";
+const OFF_IN_A_COPY: &str = "This Quorum is a restored copy. If you switch the integration on, it sends to the same place as the original.";
 
 pub struct Options {
     pub pictures: PictureTarget,
@@ -103,7 +103,9 @@ async fn make_room(db: &mut PgConnection) -> Result<()> {
 async fn migrate(db: &mut PgConnection, is_wanted: impl Fn(i64) -> bool) -> Result<()> {
     for migration in MIGRATIONS.iter().filter(|migration| is_wanted(migration.version)) {
         schema::apply(db, migration).await.map_err(|error| {
-            BackupError::Refused(format!("The tables cannot be created ({error}). DATABASE_URL must name an empty database of its user."))
+            BackupError::Refused(format!(
+                "The tables cannot be created ({error}). DATABASE_URL must name an empty database that its user owns."
+            ))
         })?;
     }
     Ok(())
@@ -114,7 +116,7 @@ fn compare_tables(expected: &[Table], found: &[Table], migration: i64) -> Result
     match expected.iter().chain(found).find(|table| !expected.contains(table) || !found.contains(table)) {
         None => Ok(()),
         Some(table) => Err(BackupError::Unusable(format!(
-            "The table {} in {MANIFEST} is not as schema {migration:04} has it. Either the backup is damaged, or the table was altered by \
+            "The table {} in {MANIFEST} does not match schema {migration:04}. Either the backup is damaged, or the table was altered by \
              hand before it was written.",
             table.name.escape_debug()
         ))),

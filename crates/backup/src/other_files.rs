@@ -21,8 +21,9 @@ pub fn describe(start: &[u8]) -> &'static str {
     } else if begins(&[b"\xff\xfe", b"\xef\xbb\xbfquorum.json"]) {
         "The file was converted to text, which damaged it. PowerShell's “>” does that: give “quorum backup” a file name instead."
     } else if begins(&[b"quorum: "]) {
-        "The file begins with a message of Quorum, so standard error went into it. Its first line may say why the backup failed."
+        "The file begins with a message from Quorum, so standard error was redirected into it. Its first line may say why the backup \
+         failed."
     } else {
-        "The file is not a backup of Quorum: it does not begin with quorum.json. If it is compressed or encrypted, undo that first."
+        "The file is not a Quorum backup: it does not begin with quorum.json. If it is compressed or encrypted, undo that first."
     }
 }

@@ -84,7 +84,7 @@ pub(super) async fn read_all(
         }
         let store = match store {
             None => Err("is not in the database, and --pictures is not set"),
-            Some(_) if failures >= MAX_STORE_FAILURES => Err("was not asked for, because the store keeps failing"),
+            Some(_) if failures >= MAX_STORE_FAILURES => Err("was skipped, because the store keeps failing"),
             Some(store) => Ok(store),
         };
         for fetched in join_all(batch.into_iter().map(|row| fetch(row, store))).await {

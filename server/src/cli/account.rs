@@ -19,38 +19,38 @@ mod identities;
 pub enum AccountCommand {
     /// Create an account. The first account in an empty database becomes the operator
     ///
-    /// Running it again with the same address and password changes nothing.
+    /// Running it again with the same e-mail address and password changes nothing.
     Create(CreateAccountArgs),
-    /// Set an account's password and end its sessions, or print a link that does so
+    /// Set an account's password and end its sessions, or print a password reset link
     ///
     /// Either way the account's passkeys are removed, and its later votes are marked until its owner resets the password by e-mail.
     Reset(Reset),
-    /// Suspend an account and end its sessions. Its tokens do not work meanwhile
+    /// Suspend an account and end its sessions. Its tokens do not work while it is suspended
     Suspend {
         /// E-mail address of the account
         #[arg(long)]
         email: String,
-        /// Reactivate it instead
+        /// Reactivate the account instead
         #[arg(long, conflicts_with = "successor")]
         undo: bool,
         #[command(flatten)]
         successors: leavers::SuccessorArgs,
     },
-    /// Erase a person's name and address for good. What they wrote and their votes stay
+    /// Permanently erase a person's name and e-mail address. Their texts, comments and votes are kept
     Erase {
         /// E-mail address of the account
         #[arg(long)]
         email: String,
         #[command(flatten)]
         successors: leavers::SuccessorArgs,
-        /// Do it, after saying what will follow
+        /// Go ahead. Without --yes, the command only prints what would happen
         #[arg(long)]
         yes: bool,
     },
-    /// Correct an account's e-mail address, or vouch for it
+    /// Correct an account's e-mail address, or mark it as confirmed
     ///
-    /// Its password links, codes, named guest links and the invitations to the old address end. If the new mailbox then opens the account,
-    /// its later votes are marked.
+    /// Changing the address cancels the account's password links, codes and named guest links, and the invitations to the old address. If
+    /// somebody then opens the account with a link or code sent to the new address, the account's later votes are marked.
     Address(Box<address::AddressArgs>),
     #[command(flatten)]
     Identity(identities::IdentityCommand),
@@ -70,7 +70,7 @@ pub struct CreateAccountArgs {
     /// File containing the password, or `-` for standard input. A trailing line break is ignored
     #[arg(long, value_name = "FILE", required_unless_present = "machine")]
     password_file: Option<PathBuf>,
-    /// Create an account for a pipeline, which cannot sign in and whose tokens never sleep
+    /// Create an account for a pipeline. It cannot sign in, and its tokens are never paused for lack of a company sign-in
     #[arg(long, conflicts_with = "password_file")]
     machine: bool,
 }

@@ -68,8 +68,8 @@ fn format_result(AuditReport { team, valid: right, error: wrong, .. }: &AuditRep
 fn report_head(results: &[AuditReport]) -> Result<bool, CliError> {
     let entry = results.iter().find_map(|checked| Some((&checked.team, checked.expected_at?)));
     print(&match entry {
-        Some((_, 0)) => "The hash is that of a record without entries".into(),
-        Some((team, nth)) => format!("The hash is that of entry {nth} of {team}"),
+        Some((_, 0)) => "The hash belongs to a record without entries".into(),
+        Some((team, nth)) => format!("The hash belongs to entry {nth} of {team}"),
         None => "The hash is in no record: the entries up to it were rewritten or removed".into(),
     })?;
     Ok(entry.is_some())

@@ -26,7 +26,7 @@ pub struct BackupArgs {
     /// A file, a folder (the file in it is named after the time), or `-` for standard output
     #[arg(value_name = "FILE|FOLDER|-")]
     target: PathBuf,
-    /// Remove all but the newest N backups from the folder. The last one that has a lost picture stays too
+    /// Remove all but the newest N backups from the folder. If a picture is lost, the last backup that contains it is also kept
     #[arg(long, value_name = "N")]
     keep: Option<NonZeroUsize>,
     #[command(flatten)]

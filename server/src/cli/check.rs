@@ -22,7 +22,7 @@ pub struct CheckArgs {
     /// Send a test e-mail to this address
     #[arg(long, value_name = "ADDRESS", help_heading = "Check")]
     mail_to: Option<lettre::Address>,
-    /// Seconds to wait for each answer
+    /// Seconds to wait for each response
     #[arg(long, default_value_t = 15, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=3600), help_heading = "Check")]
     timeout: u64,
     #[command(flatten)]
@@ -124,7 +124,7 @@ impl Trial<'_> {
         if !invalid.is_empty() {
             return Verdict::Wrong(invalid.join(" "));
         }
-        let late = |_| Err(format!("No answer within {} s. {}", self.limit.as_secs(), subject.advice));
+        let late = |_| Err(format!("No response within {} s. {}", self.limit.as_secs(), subject.advice));
         timeout(self.limit, check).await.unwrap_or_else(late).unwrap_or_else(Verdict::Wrong)
     }
 }

@@ -12,7 +12,7 @@ use crate::config::{DatabaseConfig, PictureConfig};
 /// Change a design's owner or team.
 #[derive(Debug, Subcommand)]
 pub enum DesignCommand {
-    /// Make a member the owner of a design, who then hears of changes to it
+    /// Make a member the owner of a design. The owner is notified of changes to the design
     Owner {
         #[command(flatten)]
         design: NamedDesign,
@@ -20,17 +20,17 @@ pub enum DesignCommand {
         #[arg(long, value_name = "EMAIL")]
         account: String,
     },
-    /// Give another team a new design from the accepted text, and archive this one
+    /// Move a design: copy its accepted text to a new design in another team, and archive the original
     Move {
         #[command(flatten)]
         design: NamedDesign,
         /// The other team's slug
         #[arg(long, value_name = "SLUG")]
         to: String,
-        /// E-mail address of an admin of both teams, in whose name it is recorded
+        /// E-mail address of an admin of both teams. The move is recorded in their name
         #[arg(long, value_name = "EMAIL")]
         by: String,
-        /// Do it, after saying what will follow
+        /// Go ahead. Without --yes, the command only prints what would happen
         #[arg(long)]
         yes: bool,
         #[command(flatten)]
@@ -52,7 +52,7 @@ pub async fn run(settings: &DatabaseConfig, command: DesignCommand) -> Result<()
     match command {
         DesignCommand::Owner { design: NamedDesign { team, design }, account } => {
             database::service(settings, Links::default()).await?.set_owner_by_slug(&team, design, &account).await?;
-            print(&format!("{account} owns D-{design} and hears of changes to it."))
+            print(&format!("{account} owns D-{design} and is notified of changes to it."))
         }
         DesignCommand::Move { design: NamedDesign { team, design }, to, by, yes, pictures } => {
             let service = database::service(settings, Links::default()).await?.with_pictures(pictures.storage()?);

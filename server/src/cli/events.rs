@@ -16,7 +16,7 @@ pub struct EventsArgs {
     /// Only this action, such as `sign_in_refused`
     #[arg(long)]
     action: Option<String>,
-    /// Only events by or about people with this in their name or e-mail address
+    /// Only events by or about people whose name or e-mail address contains this text
     #[arg(long, value_name = "TEXT")]
     person: Option<String>,
     /// The first day, in UTC, such as 2027-01-31
@@ -25,13 +25,13 @@ pub struct EventsArgs {
     /// The last day, in UTC
     #[arg(long, value_name = "DAY")]
     to: Option<String>,
-    /// Only events with this in their words or IP address
+    /// Only events whose description or IP address contains this text
     #[arg(long)]
     text: Option<String>,
-    /// How many to list, newest first
+    /// How many events to list, newest first
     #[arg(long, default_value_t = 50, value_name = "NUMBER")]
     limit: usize,
-    /// Write all that match as CSV for a spreadsheet
+    /// Print all matching events as CSV for a spreadsheet
     #[arg(long, conflicts_with = "limit")]
     csv: bool,
 }

@@ -22,7 +22,7 @@ pub struct LeaverArgs {
     /// E-mail address of the member who takes over
     #[arg(long, value_name = "EMAIL")]
     successor: Option<String>,
-    /// Do it, after saying what will follow
+    /// Go ahead. Without --yes, the command only prints what would happen
     #[arg(long)]
     yes: bool,
 }
@@ -44,7 +44,8 @@ pub async fn hand_over(service: &Service, LeaverArgs { team, account, successor,
         None => return Err(AppError::invalid("successor", format!("{}Name who takes over with --successor.", describe(&holdings))).into()),
     };
     let removal = if remove { format!("{account} leaves the team, and their reviews no longer count. ") } else { String::new() };
-    let takes_over = successor.map_or("Nobody takes over; --successor names somebody.".into(), |email| format!("{email} takes over."));
+    let takes_over =
+        successor.map_or("Nobody takes over. To name somebody, add --successor.".into(), |email| format!("{email} takes over."));
     confirm(&format!("{}{removal}{takes_over}", describe(&holdings)), yes)?;
     service.hand_over_in_team(&team, leaver, heir, remove).await?;
     print("Done.")
@@ -64,7 +65,11 @@ pub async fn erase(service: &Service, email: &str, successors: &SuccessorArgs, y
     let erasure = service.plan_erasure(account, None).await?;
     let (heirs, plan) = choose_heirs(service, account, &erasure.teams, successors).await?;
     let typed = erasure.still_named_in.join(", ");
-    let typed = if typed.is_empty() { typed } else { format!("People have typed their name or address in {typed}, where it stays.\n") };
+    let typed = if typed.is_empty() {
+        typed
+    } else {
+        format!("People have typed this person's name or e-mail address in {typed}, where it is not erased.\n")
+    };
     confirm(&format!("{plan}{typed}{CONSEQUENCE}"), yes)?;
     service.erase(account, &heirs, Actor::default()).await?;
     print("The person was erased.")
@@ -88,7 +93,7 @@ async fn choose_heirs(
             successors.insert(holdings.team.clone(), id.to_string());
             lines.push(format!("  {email} takes over.\n"));
         } else if !holdings.passes_on.is_empty() {
-            lines.push("  Nobody takes over; --successor names a member who can review.\n".into());
+            lines.push("  Nobody takes over. Use --successor to name a member who can review.\n".into());
         }
     }
     Ok((service.choose_heirs(account, &successors).await?, lines.concat()))

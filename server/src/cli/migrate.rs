@@ -25,7 +25,7 @@ const EXIT_DELAY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Args)]
 pub struct MigrateArgs {
-    /// Change nothing: list the missing migrations, whether processes must stop, and the age of the newest backup
+    /// Change nothing. Show the missing migrations, whether running processes must stop first, and the age of the newest backup
     ///
     /// Exits with 1 if this version cannot use the database.
     #[arg(long)]

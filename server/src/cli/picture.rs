@@ -21,13 +21,13 @@ pub use lost::WAYS_OUT;
 pub enum PictureCommand {
     /// List a team's pictures, largest first
     List(ListArgs),
-    /// Delete a picture's file. Without --yes, it only says what would follow
+    /// Delete a picture's file. Without --yes, the command only prints what would happen
     Remove(RemoveArgs),
     /// Read every picture, and name those that are missing or damaged
     ///
     /// Exits with 0 if all are intact, and 1 otherwise.
     Verify(PictureConfig),
-    /// Take the pictures that are missing or damaged from a backup
+    /// Restore missing or damaged pictures from a backup
     ///
     /// Exits with 0 if all are intact afterwards, and 1 otherwise.
     Repair(RepairArgs),
@@ -39,7 +39,7 @@ pub struct ListArgs {
     /// The team's slug
     #[arg(long, value_name = "SLUG")]
     team: String,
-    /// How many to list
+    /// How many pictures to list
     #[arg(long, default_value_t = 50, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     limit: u32,
     #[command(flatten)]
@@ -52,10 +52,10 @@ pub struct RemoveArgs {
     /// The team's slug
     #[arg(long, value_name = "SLUG")]
     team: String,
-    /// Its name, or its address as a text or the browser has it
+    /// The picture's name, or its URL from a design's text or from the browser
     #[arg(value_parser = parse_name)]
     picture: PictureName,
-    /// Remove it. This cannot be undone
+    /// Delete the file. This cannot be undone
     #[arg(long)]
     yes: bool,
     #[command(flatten)]
@@ -121,5 +121,5 @@ fn line(picture: &StoredPicture) -> String {
 fn parse_name(text: &str) -> Result<PictureName, &'static str> {
     let mut words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-.".contains(letter));
     let name = words.find_map(|word| word.trim_end_matches('.').parse().ok());
-    name.ok_or("give its whole address, as “quorum picture list” prints it")
+    name.ok_or("give the picture's whole URL, as “quorum picture list” prints it")
 }

@@ -20,13 +20,13 @@ pub enum ProviderCommand {
     Test { slug: String },
     /// Remove a provider with its identities, sessions and rules
     ///
-    /// It warns of the people who are left without a way in. If there are any, it asks first, but only at a terminal.
+    /// It lists the people who would have no way left to sign in. If there are any and it runs in a terminal, it asks for confirmation.
     Remove {
         slug: String,
-        /// Only list those people, and remove nothing
+        /// Only list the people who could no longer sign in, and remove nothing
         #[arg(long, conflicts_with = "yes")]
         dry_run: bool,
-        /// Do not ask
+        /// Do not ask for confirmation
         #[arg(long)]
         yes: bool,
     },
@@ -34,12 +34,12 @@ pub enum ProviderCommand {
 
 #[derive(Args, Debug)]
 pub struct SetArgs {
-    /// Its name in addresses, such as acme
+    /// The provider's name in URLs, such as acme
     slug: String,
-    /// Its name on the sign-in page. By default the slug
+    /// The provider's name on the sign-in page. Default: the slug
     #[arg(long, default_value = "", hide_default_value = true)]
     name: String,
-    /// Its URL as its tokens name it, or the address of its configuration
+    /// The issuer URL as it appears in the provider's tokens, or the URL of the provider's OpenID configuration
     #[arg(long, value_name = "URL")]
     issuer: String,
     #[arg(long)]
@@ -53,10 +53,10 @@ pub struct SetArgs {
     /// The claim that lists a person's groups
     #[arg(long, default_value = ProviderSettings::DEFAULT_GROUPS_CLAIM)]
     groups_claim: String,
-    /// Domains whose addresses get an account, separated by commas. By default all, unless anybody can register at the provider
+    /// E-mail domains whose users get an account, separated by commas. Default: all domains, unless anybody can register at the provider
     #[arg(long, default_value = "", hide_default_value = true)]
     domains: String,
-    /// Take addresses in those domains as verified, whatever the provider says
+    /// Treat e-mail addresses in those domains as verified, whatever the provider says
     #[arg(long)]
     trusted: bool,
     /// Create accounts only for people who have an invitation
@@ -106,7 +106,8 @@ async fn warn_of_admission(service: &Service, slug: Option<&str>) -> Result<(), 
 
 fn lockout(slug: &str, people: &[String]) -> String {
     format!(
-        "Without {slug}, these people have no way in until they prove their mailbox or you link them with “quorum account link”:\n  {}",
+        "Without {slug}, these people cannot sign in until they verify their e-mail address or you link them with “quorum account \
+         link”:\n  {}",
         people.join("\n  ")
     )
 }

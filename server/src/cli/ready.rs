@@ -31,9 +31,9 @@ pub async fn run(ReadyArgs { mut listen }: ReadyArgs) -> Result<bool, CliError> 
     let reason = match timeout(TIMEOUT, probe::readiness(&format!("http://{listen}"))).await {
         Ok(Ok((StatusCode::OK, text))) if text == READY => return print(READY).map(|()| true),
         Ok(Ok((_, text))) if NOT_READY.contains(&text.as_str()) => text,
-        Ok(Ok((status, _))) => format!("another program answers there, with {status}. Check QUORUM_LISTEN"),
+        Ok(Ok((status, _))) => format!("another program responds there, with {status}. Check QUORUM_LISTEN"),
         Ok(Err(reason)) => format!("{reason}. Start it, or check QUORUM_LISTEN"),
-        Err(_) => format!("no answer within {} seconds", TIMEOUT.as_secs()),
+        Err(_) => format!("no response within {} seconds", TIMEOUT.as_secs()),
     };
     warn(&format!("The server at {listen} is not ready: {reason}."));
     Ok(false)

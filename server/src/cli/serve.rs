@@ -61,7 +61,8 @@ pub async fn run(database: &DatabaseConfig, settings: ServeConfig, site: Site) -
     state.service.review_time_zones().await;
     state.service.warm_up().await;
     if let Err(error) = state.service.review_secrets().await {
-        tracing::warn!(%error, "not all connections were tried with QUORUM_SECRETS_KEY; run `quorum check` before you remove an older key");
+        tracing::warn!(%error, "not all integrations were tested with QUORUM_SECRETS_KEY; run `quorum check` before you remove an older \
+            key");
     }
     announce(&url, code.as_deref())?;
     serve(state, listener, notice, grace).await

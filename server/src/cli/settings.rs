@@ -30,8 +30,8 @@ pub struct Findings {
 /// The flag `--settings`.
 pub fn file_argument() -> Arg {
     let help = format!(
-        "File with settings as NAME=value, by the names of their variables. Flags and variables come first. NAME_FILE takes a value from a \
-         file. Default: {DEFAULT_SETTINGS_FILE}, if it exists"
+        "Settings file with one NAME=value on each line, where NAME is a setting's environment variable. Flags and environment variables \
+         override the file. NAME_FILE=PATH reads a value from a file. Default: {DEFAULT_SETTINGS_FILE}, if it exists"
     );
     Arg::new(FILE_ARGUMENT).long("settings").env("QUORUM_SETTINGS").value_name("FILE").global(true).help_heading("Settings").help(help)
 }

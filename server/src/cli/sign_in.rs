@@ -25,8 +25,8 @@ pub async fn run(database: &DatabaseConfig, SignInCommand::Passwords { who }: Si
     if who == Who::Everybody {
         return print("Everybody may use a password.");
     }
-    print("Only operators may use a password. Everybody else's sessions that began with one have ended.")?;
+    print("Only operators may use a password. Everybody else who signed in with a password was signed out.")?;
     let status = service.sign_in_status().await?;
     status.unlinked.iter().try_for_each(|person| print(&format!("Has not used company sign-in yet: {person}")))?;
-    status.tokens.iter().try_for_each(|token| print(&format!("Sleeps until its owner does: {token}")))
+    status.tokens.iter().try_for_each(|token| print(&format!("Token paused until its owner uses company sign-in: {token}")))
 }

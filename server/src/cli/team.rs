@@ -20,9 +20,9 @@ pub enum TeamCommand {
     Add(Add),
     /// Invite people by their e-mail addresses, or send their invitations again
     Invite(Box<invite::InviteArgs>),
-    /// Remove a member, and hand what they hold to a successor
+    /// Remove a member, and hand their responsibilities over to a successor
     Remove(leavers::LeaverArgs),
-    /// Hand what somebody holds in a team to a successor, also after they have left
+    /// Hand a person's responsibilities in a team over to a successor, even after the person has left
     HandOver(leavers::LeaverArgs),
     #[command(flatten)]
     Life(life::LifeCommand),

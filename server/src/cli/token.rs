@@ -24,7 +24,8 @@ pub struct CreateTokenArgs {
     /// Slug of the team that the token works in
     #[arg(long, value_name = "SLUG")]
     team: String,
-    /// read; draft to propose and comment; agent to also send and answer; write to also approve and merge; or admin
+    /// What the token may do: `read`, `draft` (also propose and comment), `agent` (also send and answer), `write` (also approve and merge)
+    /// or `admin`
     #[arg(long)]
     scope: Scope,
     /// Name shown in the owner's list of tokens

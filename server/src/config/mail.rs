@@ -27,7 +27,7 @@ pub struct MailConfig {
     /// Sign in to Microsoft 365 with OAuth instead of a password: the directory (tenant) ID, or the tenant's domain
     #[arg(long, env = "QUORUM_SMTP_OAUTH_TENANT", value_name = "TENANT", value_parser = parse_tenant)]
     pub smtp_oauth_tenant: Option<Url>,
-    /// In place of the tenant: the URL that issues tokens for client credentials
+    /// The OAuth token endpoint for client credentials. Set it instead of the tenant
     #[arg(long, env = "QUORUM_SMTP_OAUTH_TOKEN_URL", value_name = "URL", value_parser = parse_token_url)]
     pub smtp_oauth_token_url: Option<Url>,
     /// The application (client) ID for OAuth
@@ -37,7 +37,7 @@ pub struct MailConfig {
     // Microsoft's secrets can begin with a hyphen.
     #[arg(long, env = "QUORUM_SMTP_OAUTH_CLIENT_SECRET", hide_env_values = true, value_name = "SECRET", allow_hyphen_values = true)]
     pub smtp_oauth_client_secret: Option<String>,
-    /// The scope of the tokens
+    /// The OAuth scope to request
     #[arg(long, env = "QUORUM_SMTP_OAUTH_SCOPE", default_value = MICROSOFT_SCOPE, value_name = "SCOPE")]
     pub smtp_oauth_scope: String,
 }

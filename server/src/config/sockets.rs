@@ -16,7 +16,8 @@ pub struct SocketLimits {
     /// Sustained messages per second that a socket may send. A fast typist sends 20. Default: 100
     #[arg(long, env = "QUORUM_SOCKET_MESSAGES_PER_SECOND", value_name = "N", value_parser = clap::value_parser!(u32).range(20..))]
     pub socket_messages_per_second: Option<u32>,
-    /// Sockets that an account may have open. Each tab uses two. As many again may carry only presence. Default: 100
+    /// Sockets that an account may have open. Each tab uses two. Sockets that only show who is present are counted separately, with the
+    /// same limit. Default: 100
     #[arg(long, env = "QUORUM_SOCKETS_PER_ACCOUNT", value_name = "N", value_parser = clap::value_parser!(u32).range(2..))]
     pub sockets_per_account: Option<u32>,
 }

@@ -43,7 +43,7 @@ async fn after_one_start_with_both_keys_the_new_one_is_enough(db: PgPool) {
     let (f, receiver, both) = (Fixture::new(db).await, Receiver::start().await, format!("{NEW},{KEY}"));
     let hook = f.hook(&receiver, "proposal.sent").await;
     f.edit_connection(hook, json!({ "authorization": "Bearer sesame" })).await.unwrap();
-    assert!(check(&url_of(&f.db), &both).await.contains("Only the second key opens 1 "));
+    assert!(check(&url_of(&f.db), &both).await.contains("Only the second key decrypts the secrets of 1 "));
     restart(&f, &both).await;
     assert!(check(&url_of(&f.db), NEW).await.starts_with("ok"));
     f.sent_proposal().await;
@@ -95,7 +95,7 @@ async fn a_backup_restored_without_its_key_says_so_and_delivers_once_the_key_is_
     f.sent_proposal().await;
     let (file, target) = (back_up(&f, &folder).await, empty_database(&f.db).await);
     assert!(succeed(&mut quorum(&target, &["restore", &file])).await.contains("QUORUM_SECRETS_KEY"));
-    assert!(check(&target, "").await.contains("No key opens 1 "));
+    assert!(check(&target, "").await.contains("No key decrypts the secrets of 1 "));
     let refused = check(&target, "hunter2").await;
     assert!(refused.starts_with("wrong") && refused.contains("openssl rand") && !refused.contains("hunter2"), "{refused}");
 

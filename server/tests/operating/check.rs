@@ -141,10 +141,10 @@ async fn check_gives_up_on_servers_that_say_nothing() {
         .says("wrong database", &["DATABASE_URL"])
         .says("skipped schema", &[])
         .says("skipped clock", &[])
-        .says("wrong pictures", &["No answer", "AWS_ENDPOINT"])
-        .says("wrong bus", &["No answer", "QUORUM_BUS"])
-        .says("wrong mail", &["No answer", "QUORUM_SMTP_URL"])
-        .says("wrong address", &["No answer", "QUORUM_PUBLIC_URL"]);
+        .says("wrong pictures", &["No response", "AWS_ENDPOINT"])
+        .says("wrong bus", &["No response", "QUORUM_BUS"])
+        .says("wrong mail", &["No response", "QUORUM_SMTP_URL"])
+        .says("wrong address", &["No response", "QUORUM_PUBLIC_URL"]);
 }
 
 #[testkit::test(slow)]

@@ -296,7 +296,7 @@ async fn audit_verify_checks_the_log_and_finds_an_exported_hash(db: PgPool) {
     let (code, said) = code_and_stdout(&run(&db, &["audit", "verify", "--head", hash]).await);
     assert_eq!(
         (code, said.as_str()),
-        (Some(0), "payments: 1 entries, all as they were recorded\nThe hash is that of entry 1 of payments\n")
+        (Some(0), "payments: 1 entries, all as they were recorded\nThe hash belongs to entry 1 of payments\n")
     );
     assert_eq!(code_and_stdout(&run(&db, &["audit", "verify", "--head", &"1".repeat(64)]).await).0, Some(1));
     let shortened = run(&db, &["audit", "verify", "--head", &hash[..12]]).await;

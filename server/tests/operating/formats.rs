@@ -251,7 +251,7 @@ async fn assert_erases(url: &str, facts: &Facts, format: i64) {
 async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Facts) {
     succeed(quorum(url, &["backup"]).arg(file)).await;
     let drill = succeed(quorum(url, &["restore", "--drill"]).arg(file)).await;
-    assert!(drill.contains("can be brought back"), "{drill}");
+    assert!(drill.contains("can be restored"), "{drill}");
     let restored = empty_database(beside).await;
     succeed(quorum(&restored, &["restore"]).arg(file)).await;
     assert_serves(&restored, facts).await;

@@ -28,7 +28,7 @@ async fn check_names_unknown_zones_and_the_start_renames_them(db: PgPool) {
     execute(&url, TEAMS).await;
     execute(&url, ONLY_KOLKATA).await;
     let report = run(quorum(&url, &["check"]).env("QUORUM_LISTEN", format!("127.0.0.1:{}", free_port()))).await.out;
-    for part in ["Asia/Calcutta of the team india", "to Asia/Kolkata", "Mars/Olympus of the team mars, which counts in UTC"] {
+    for part in ["Asia/Calcutta of the team india", "to Asia/Kolkata", "Mars/Olympus of the team mars, so the team uses UTC"] {
         assert!(report.contains(part), "{report}");
     }
     assert_eq!(list_zones(&url).await, ["Asia/Calcutta", "Mars/Olympus"]);

@@ -130,7 +130,7 @@ async fn only_the_admin_scope_imports_a_decided_design(db: PgPool) {
     assert_eq!(narrow.post("/teams/payments/archive/designs", file.clone()).await.status, 403);
 
     laptop.write("old/0007-ledger.md", "# Ledger\n\nStatus: Accepted\n");
-    assert!(laptop.run(0, &["import", "payments", "old", "--yes"]).await.contains("arrives as a proposal"));
+    assert!(laptop.run(0, &["import", "payments", "old", "--yes"]).await.contains("is imported as a proposal"));
     assert_eq!(world.design("7").await["state"], "proposed");
     // Its author is unknown, and could be the one who approves.
     let proposal = world.newest(7).await;
@@ -188,13 +188,13 @@ async fn zips_from_windows_and_macos_work_and_a_bad_file_stops_no_other(db: PgPo
     laptop.write(&format!("deep/{}0001-a.md", "a/".repeat(40)), "# A\n");
     assert!(laptop.run(2, &["import", "payments", "deep"]).await.contains("more than 32 deep"));
     laptop.write("cut.zip", &windows[..100]);
-    assert!(laptop.run(2, &["import", "payments", "cut.zip"]).await.contains("no whole zip"));
+    assert!(laptop.run(2, &["import", "payments", "cut.zip"]).await.contains("nor a complete zip file"));
 
     let mut bomb = zip_of(&[(b"0001-big.md", b"# Big")]);
     let size = bomb.windows(4).position(|window| window == b"PK\x01\x02").unwrap() + 24;
     bomb[size..size + 4].copy_from_slice(&0xf000_0000_u32.to_le_bytes());
     laptop.write("bomb.zip", bomb);
-    assert!(laptop.run(2, &["import", "payments", "bomb.zip"]).await.contains("more than 2 GB"));
+    assert!(laptop.run(2, &["import", "payments", "bomb.zip"]).await.contains("larger than 2 GB"));
 }
 
 #[testkit::test(slow)]

@@ -149,7 +149,7 @@ async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     let related = ask(&world, &laptop, ("related", json!({ "name": "D-3" })), &["related", "D-3"]).await;
     assert_eq!(related, format!("{row}\n  > Too dear."));
     let none = ask(&world, &laptop, ("related", json!({ "name": "D-2" })), &["related", "D-2"]).await;
-    assert_in_order(&none, &["No similar decided design was found.", "search", "in other words"]);
+    assert_in_order(&none, &["No similar decided design was found.", "search", "in other terms"]);
 }
 
 #[testkit::test(slow)]

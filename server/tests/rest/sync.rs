@@ -253,7 +253,7 @@ async fn a_change_on_both_sides_leaves_the_file_alone_and_shows_its_conflict(db:
     repository.decide(1, &TEXT.replace("twice", "thrice")).await;
     repository.commit("cy", FILE, TEXT.replace("twice", "once"));
     for _ in 0..2 {
-        assert!(repository.sync(1).await.contains("Both it and D-1 have changed"));
+        assert!(repository.sync(1).await.contains("The file and D-1 have both changed"));
         assert_eq!((repository.laptop.read(FILE), repository.proposals(1).await), (TEXT.replace("twice", "once"), 3));
     }
     let conflicts = repository.world.reader.get(&format!("/proposals/{}/conflicts", repository.world.newest(1).await)).await.text;
@@ -294,7 +294,7 @@ async fn it_writes_no_restricted_design_and_through_no_link_and_refuses_a_shallo
     world.write(&proposal, &with_picture).await;
     world.replace_picture(1, Some(&proposal), "out/a.png", picture(2)).await.assert_ok();
     world.approve_and_merge(&proposal).await;
-    assert!(repository.sync(1).await.contains("behind a link"));
+    assert!(repository.sync(1).await.contains("behind a symbolic link"));
     assert_eq!(fs::read_dir(laptop.0.path().join(".elsewhere")).unwrap().count(), 0);
 
     fs::remove_file(laptop.0.path().join("docs/out")).unwrap();

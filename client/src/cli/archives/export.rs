@@ -24,7 +24,7 @@ pub struct Export {
     team: String,
     /// A folder that is empty, or does not exist yet
     folder: PathBuf,
-    /// Only this design, such as `D-12`
+    /// Export only this design, such as `D-12`
     #[arg(long)]
     design: Option<Name>,
 }

@@ -22,7 +22,7 @@ pub async fn picture(network: &Network, address: &str) -> Result<Vec<u8>> {
         match next {
             _ if response.status().is_success() => return Ok(response.into_body().into()),
             Some(next) if response.status().is_redirection() => url = next,
-            _ => return Err(failed(format!("its host answered {}", response.status()))),
+            _ => return Err(failed(format!("its host responded with {}", response.status()))),
         }
     }
     Err(failed("its host redirects too often".into()))

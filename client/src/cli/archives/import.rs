@@ -38,27 +38,28 @@ pub struct Import {
     /// The team's slug
     #[arg(value_parser = super::team)]
     team: String,
-    /// A folder, a git checkout or a folder in one, or a zip
+    /// A folder, a git checkout, a folder inside a checkout, or a zip file
     path: PathBuf,
     /// Import without asking
     #[arg(long)]
     yes: bool,
-    /// The state of all files with a status word of the preview, such as `publish=accepted` or `none=proposed`. Can be repeated
+    /// Set the state of all files that have a status word. The preview lists the words. For example, `publish=accepted` or `none=proposed`.
+    /// Can be repeated
     #[arg(long, value_name = "WORD=STATE", value_parser = statuses::parse)]
     status: Vec<statuses::Answer>,
-    /// A JSON file that corrects the table, such as `{"0012-x.md": {"title": "Ledger", "state": "rejected"}}`
+    /// A JSON file that corrects the preview, such as `{"0012-x.md": {"title": "Ledger", "state": "rejected"}}`
     ///
     /// The fields are `action` (create, keep or skip), `number`, `title`, `state`, `date`, `authors` and `successor` (a path).
-    /// This and `--status` also correct a design that was imported earlier, and `"undo": true` archives one.
+    /// `--corrections` and `--status` also correct designs that were imported earlier. `"undo": true` archives an imported design.
     #[arg(long, value_name = "FILE")]
     corrections: Option<PathBuf>,
     /// Download the pictures that are on other hosts. Otherwise they show as links
     #[arg(long)]
     fetch_pictures: bool,
-    /// Create the new designs restricted, so that only you can read them until you add readers
+    /// Restrict the new designs, so that only you can read them until you add readers
     #[arg(long)]
     restricted: bool,
-    /// Send this file, named from the repository's root, although it shares text with a restricted design
+    /// Send this file even though it shares text with a restricted design. Give its path from the repository's root
     #[arg(long, value_name = "PATH")]
     allow_copy: Vec<String>,
 }
@@ -77,7 +78,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let mut sender = Sender::new(&api, &import.team, &source);
     // An older server would ignore the field, and show the designs to everybody.
     if import.restricted && inventory.restricted.is_none() {
-        return Err(Error::usage("This server cannot import designs as restricted. Update it first."));
+        return Err(Error::usage("This server is too old to import designs as restricted. Ask its operator to upgrade it."));
     }
     let entries = source.describe();
     let mut checkout = git.map(|git| Checkout::read(git, &source, &entries)).transpose()?.flatten();
@@ -99,7 +100,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let mut run = Run { sender, inventory, checkout };
     run.hold_back(&mut rows, &restricted)?;
     if !run.inventory.may_accept && rows.iter().any(|row| row.action == Action::Create) {
-        warn("Every design arrives as a proposal. To keep their states, use an admin's token with the scope “admin”.");
+        warn("Every design is imported as a proposal. To keep the designs' states, use an admin's token with the scope “admin”.");
     }
     let mut corrections = Corrections::plan(&run.sender, &run.inventory, &rows, &corrected, &import.status).await?;
     let (table, summary) = report(&rows, &corrections);
@@ -151,7 +152,9 @@ async fn plan(
 
 fn answer_statuses(rows: &mut [Row], import: &Import, inventory: &Inventory) -> Result<()> {
     if !inventory.may_accept && import.status.iter().any(|answer| answer.state != ImportState::Proposed) {
-        return Err(Error::usage("With this token, every design arrives as a proposal. --status needs an admin's with the scope “admin”."));
+        return Err(Error::usage(
+            "This token can import designs only as proposals. --status needs an admin's token with the scope “admin”.",
+        ));
     }
     statuses::apply(rows, &import.status)?;
     if !import.yes && stdin().is_terminal() {
@@ -225,7 +228,7 @@ impl Run<'_> {
             let due = rows.iter_mut().filter(|row| is_due(row) && turn(row) == now);
             let mut sent = stream::iter(due).map(|row| self.send_or_skip(row)).buffer_unordered(at_once);
             while let Some(has_arrived) = sent.next().await {
-                let advise = |error: Error| Error { detail: format!("{error} Run the same command again to go on."), ..error };
+                let advise = |error: Error| Error { detail: format!("{error} Run the same command again to continue."), ..error };
                 failed += usize::from(!has_arrived.map_err(advise)?);
                 progress.advance();
             }

@@ -42,10 +42,10 @@ pub fn correct(rows: &mut [Row], file: &Path) -> Result<BTreeMap<String, Correct
     for (path, mut correction) in corrections {
         correction.successor = correction.successor.as_deref().map(decode::path);
         if let Some(successor) = correction.successor.as_ref().filter(|successor| rows.iter().all(|row| row.path != **successor)) {
-            return Err(Error::reading(file, format!("the archive has no text at {successor}")));
+            return Err(Error::reading(file, format!("the archive has no Markdown file at {successor}")));
         }
         let row = rows.iter_mut().find(|row| row.path == decode::path(&path));
-        let row = row.ok_or_else(|| Error::reading(file, format!("the archive has no text at {path}")))?;
+        let row = row.ok_or_else(|| Error::reading(file, format!("the archive has no Markdown file at {path}")))?;
         match row.action {
             Action::Create if correction.undo => correction.action = Some(Action::Skip),
             // An archived design takes no proposal.
@@ -53,11 +53,11 @@ pub fn correct(rows: &mut [Row], file: &Path) -> Result<BTreeMap<String, Correct
             _ => {}
         }
         match (correction.action, row.action) {
-            (Some(Action::Change | Action::Same), _) => return Err(Error::reading(file, "an action is create, keep or skip")),
+            (Some(Action::Change | Action::Same), _) => return Err(Error::reading(file, "an action must be create, keep or skip")),
             (Some(action @ Action::Skip), _) | (Some(action), Action::Create | Action::Keep) => {
-                (row.action, row.why) = (action, "The corrections say so.".into());
+                (row.action, row.why) = (action, "Set in the corrections file.".into());
             }
-            (Some(action), Action::Skip) if row.can_create => (row.action, row.why) = (action, "The corrections say so.".into()),
+            (Some(action), Action::Skip) if row.can_create => (row.action, row.why) = (action, "Set in the corrections file.".into()),
             _ => {}
         }
         if row.action == Action::Create {

@@ -81,7 +81,10 @@ async fn identify(sender: &Sender<'_>, rows: &[Row], trail: &Trail<'_>, inventor
         if let Some(owner) = owned.get(path).filter(|_| !trail.names(path).iter().any(|name| name.starts_with(&files.scope)))
             && !matches!(finder.find(path, title, &text(path)).await?, Identity::Design(found) if found.number == *owner)
         {
-            doubts.insert(path.clone(), format!("It is outside {} and has no text of D-{owner}, so it was left alone.", files.scope));
+            doubts.insert(
+                path.clone(),
+                format!("It is outside {} and does not contain the text of D-{owner}, so it was left alone.", files.scope),
+            );
         }
         if owned.contains_key(path)
             || inventory.files.contains_key(path)
@@ -93,7 +96,7 @@ async fn identify(sender: &Sender<'_>, rows: &[Row], trail: &Trail<'_>, inventor
             Identity::Design(found) if found.paths.len() > 1 => {
                 doubts.insert(
                     path.clone(),
-                    format!("It is one of several files of D-{}, which only push and pull keep in step.", found.number),
+                    format!("It is one of several files of D-{}. Use push and pull to keep these files in sync.", found.number),
                 );
             }
             Identity::Design(found) if !guessed.contains(&found.number) => {

@@ -102,7 +102,7 @@ impl Source {
 
     fn zip(path: &Path) -> Result<Self> {
         let file = File::open(path).map_err(|error| Error::reading(path, error))?;
-        let failed = |error| Error::reading(path, format!("it is no folder and no whole zip ({error})"));
+        let failed = |error| Error::reading(path, format!("it is neither a folder nor a complete zip file ({error})"));
         let (mut zip, mut files) = (ZipArchive::new(file).map_err(failed)?, BTreeMap::new());
         for index in 0..zip.len().min(4 * MAX_ENTRIES) {
             let entry = zip.by_index_raw(index).map_err(failed)?;
@@ -131,7 +131,10 @@ impl Source {
         }
         let sizes = source.paths().filter(|path| FileKind::of(path) != FileKind::Other).map(|path| source.files[path].1);
         if sizes.fold(0, u64::saturating_add) > MAX_UNPACKED_BYTES {
-            return Err(Error::usage(format!("The archive's texts and pictures have more than {} GB.", MAX_UNPACKED_BYTES >> 30)));
+            return Err(Error::usage(format!(
+                "The archive's texts and pictures are larger than {} GB. Import it in parts.",
+                MAX_UNPACKED_BYTES >> 30
+            )));
         }
         Ok(source)
     }
@@ -155,9 +158,9 @@ impl Source {
 
     pub fn read(&self, path: &str) -> Result<Vec<u8>> {
         let failed = |reason: String| Error::new("file", format!("It cannot be read: {reason}."));
-        let (name, size) = self.files.get(path).ok_or_else(|| failed("it is gone".into()))?;
+        let (name, size) = self.files.get(path).ok_or_else(|| failed("it no longer exists".into()))?;
         if *size > MAX_FILE_BYTES {
-            return Err(failed(format!("it has more than {} MB", MAX_FILE_BYTES >> 20)));
+            return Err(failed(format!("it is larger than {} MB", MAX_FILE_BYTES >> 20)));
         }
         let mut bytes = Vec::new();
         let read = match &self.store {
@@ -234,7 +237,7 @@ impl Source {
 fn advice(path: &str) -> Option<&'static str> {
     match path.rsplit_once('.')?.1.to_ascii_lowercase().as_str() {
         "docx" | "html" | "htm" => Some("Import it on the team's page, which converts it to Markdown."),
-        "adoc" | "asciidoc" | "rst" => Some("Convert it to Markdown first, such as with pandoc."),
+        "adoc" | "asciidoc" | "rst" => Some("Convert it to Markdown first, for example with pandoc."),
         _ => None,
     }
 }

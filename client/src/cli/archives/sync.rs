@@ -39,21 +39,21 @@ mod write;
 
 #[derive(Args, Debug)]
 pub struct Syncing {
-    /// The folder in the checkout that has the designs. By default those that an import or an earlier run has named
+    /// The folder in the checkout that contains the designs. Default: the folders that an import or an earlier sync used
     path: Option<PathBuf>,
     /// Say what would be done, and change nothing
     #[arg(long)]
     dry_run: bool,
-    /// By default the token's
+    /// The team's slug. Default: the token's team
     #[arg(long, value_name = "SLUG", value_parser = super::team)]
     team: Option<String>,
     /// Make a commit for each decision
     #[arg(long)]
     commit: bool,
-    /// Run none of git's hooks for those commits, such as a formatter that would alter an approved text
+    /// Skip git's hooks when committing, such as a formatter that would alter an approved text
     #[arg(long, requires = "commit")]
     no_hooks: bool,
-    /// Send this file, named from the repository's root, although it shares text with a restricted design
+    /// Send this file even though it shares text with a restricted design. Give its path from the repository's root
     #[arg(long, value_name = "PATH")]
     allow_copy: Vec<String>,
 }
@@ -212,19 +212,19 @@ impl Run<'_> {
             }
         }
         if let Some(first) = plan.strays.first().filter(|_| folders.is_guessed()) {
-            warn(&format!("Files such as {first} were left alone. To make designs of new files, name their folder."));
+            warn(&format!("Files such as {first} were left alone. To create designs from new files, run “quorum sync FOLDER”."));
         }
     }
 
     fn warn_of_markers(&mut self, row: &Row, base: &str) {
         if markers::find(&decode::text(&self.sender.source.read(&row.path).unwrap_or_default()).0, base).is_some() {
-            self.note(&row.path, Outcome::Warning, "It has the markers of a conflict in git.".into());
+            self.note(&row.path, Outcome::Warning, "It contains git conflict markers.".into());
         }
     }
 
     fn to_review(&self, design: i32, proposal: i32) -> String {
         let (server, team) = (&self.sender.api.server, self.sender.team);
-        format!("D-{design}/P-{proposal}. Send that for review at {server}/teams/{team}/designs/{design}/proposals/{proposal}")
+        format!("D-{design}/P-{proposal}. Send the proposal for review at {server}/teams/{team}/designs/{design}/proposals/{proposal}")
     }
 
     fn last_commit(&self, row: &Row) -> Option<&str> {

@@ -23,7 +23,7 @@ fn parse(text: &str) -> std::result::Result<Value, &'static str> {
     }
     let whole: Value = serde_json::from_str(text).map_err(|_| "it starts like JSON, but is not valid.")?;
     if whole.get("merge_group").is_some() {
-        return Err("a merge group’s event names no pull request. Ask about each one in the group, as deploy/gate/github.yml does.");
+        return Err("a merge group’s event names no pull request. Check each pull request in the group, as deploy/gate/github.yml does.");
     }
     let pull = whole.get("pull_request").or(whole.get("texts")).unwrap_or(&whole);
     let (title, body) = (&pull["title"], pull.get("body").unwrap_or(&pull["description"]));
@@ -51,6 +51,6 @@ mod tests {
         for text in ["\n", r#"{"title": "A"#, r#"{"ref": "refs/heads/main"}"#] {
             assert!(parse(text).is_err(), "{text}");
         }
-        assert!(parse(r#"{"merge_group": {}}"#).unwrap_err().contains("each one in the group"));
+        assert!(parse(r#"{"merge_group": {}}"#).unwrap_err().contains("each pull request in the group"));
     }
 }

@@ -15,7 +15,7 @@ pub fn find(old: &JoinedText, new: &JoinedText) -> Option<Error> {
         }
         let file = path.display();
         let advice =
-            format!("If that is a mistake, put the right file back. To replace the design's text, run “quorum push {file} --force”.");
+            format!("If that is a mistake, restore the right file. To replace the design's text, run “quorum push {file} --force”.");
         if now.trim().is_empty() {
             return Some(Error::new("emptied", format!("{file} is empty. Nothing was changed. {advice}")));
         }

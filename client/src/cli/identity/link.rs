@@ -134,7 +134,7 @@ fn join(
             let advice = format!("Name all of its files, with --design D-{}.", found.number);
             return Err(Error::new(
                 "ambiguous",
-                format!("D-{} also has {name}, which is missing or has another text. {advice}", found.number),
+                format!("D-{} also has {name}, which is missing or has a different text. {advice}", found.number),
             ));
         }
     }

@@ -16,7 +16,7 @@ pub struct ObservedArgs {
     /// Pair an observed service or operation with a component or flow, as in "GET /=Home page". Can be repeated
     #[arg(long, value_name = "OBSERVED=NAME", requires = "observed")]
     pub same: Vec<Pair>,
-    /// Fail if the design lacks an observed call, or if no observed call concerns it
+    /// Fail if the design lacks an observed call, or if none of the observed calls involves the design
     #[arg(long, requires = "observed")]
     pub require_observed: bool,
 }

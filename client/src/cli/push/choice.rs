@@ -46,7 +46,11 @@ pub async fn find_link(connection: &Connection, checkout: &mut Checkout, push: &
     }
     let links: Vec<Link> = push.files.iter().filter_map(|file| checkout.find(file).transpose()).collect::<Result<_>>()?;
     if let Some(pair) = links.windows(2).find(|pair| pair[0].files[0].path != pair[1].files[0].path) {
-        return Err(Error::usage(format!("These files belong to {} and to {}. Push each by itself.", pair[0].name(), pair[1].name())));
+        return Err(Error::usage(format!(
+            "These files belong to {} and to {}. Push each design separately.",
+            pair[0].name(),
+            pair[1].name()
+        )));
     }
     match links.into_iter().next() {
         Some(link) if push.new => leave_design(connection, checkout, link, push).await.map(|()| None),
@@ -65,6 +69,6 @@ async fn leave_design(connection: &Connection, checkout: &mut Checkout, mut link
         return Err(Error::usage(format!("{file} is the file of D-{design}. Run “quorum unlink {file}” first.")));
     }
     let names = unlink::part(connection, checkout, &link).await?;
-    warn(&format!("D-{design} keeps its text, and no longer has {}.", names.join(", ")));
+    warn(&format!("D-{design} keeps its text, and is no longer linked to {}.", names.join(", ")));
     Ok(())
 }

@@ -12,10 +12,10 @@ pub struct AddressArgs {
     /// E-mail address that the account has now
     #[arg(long)]
     email: String,
-    /// The right address
+    /// The new e-mail address
     #[arg(long, value_name = "EMAIL", required_unless_present = "vouch")]
     to: Option<String>,
-    /// Count the address as confirmed, because you know that it is theirs. For a server without e-mail
+    /// Mark the address as confirmed, if you know that it belongs to the person. Use this on a server that sends no e-mail
     #[arg(long)]
     vouch: bool,
     #[command(flatten)]

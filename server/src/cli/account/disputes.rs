@@ -10,18 +10,19 @@ use crate::cli::io::{agrees, print};
 
 #[derive(Debug, Subcommand)]
 pub enum DisputeCommand {
-    /// List the people whom a provider has sent with the address of someone's account
+    /// List the disputes: company sign-ins by a new person who has the e-mail address of an existing account
     Disputes,
-    /// Give such a person the account. Its sessions and its earlier sign-in at that provider end, and its later votes are marked
+    /// Settle a dispute by giving the new person the account. This ends the account's sessions and unlinks its earlier identity at that
+    /// provider. Its later votes are marked
     SamePerson(Newcomer),
-    /// Forget such a sign-in, and leave the account as it is
+    /// Dismiss a dispute, and leave the account as it is
     Dismiss(Newcomer),
-    /// Suspend an account and take away its address and password, so that the next person with the address gets a new account
+    /// Suspend an account and remove its e-mail address and password, so that the next person with the address gets a new account
     Release {
         /// E-mail address of the account
         #[arg(long)]
         email: String,
-        /// Do not ask first. Only a person at a terminal is asked
+        /// Do not ask for confirmation. The command asks only when it runs in a terminal
         #[arg(long)]
         yes: bool,
     },
@@ -33,7 +34,7 @@ pub struct Newcomer {
     /// E-mail address of the account
     #[arg(long)]
     email: String,
-    /// Who the person is at the provider, if several have come with the address
+    /// The person's id at the provider. Needed if several people have signed in with this e-mail address
     #[arg(long)]
     subject: Option<String>,
 }
@@ -61,7 +62,8 @@ pub async fn run(service: &Service, command: DisputeCommand) -> Result<(), CliEr
             }
             service.free_address(account).await?;
             print(&format!(
-                "{email} is free, and its earlier account is suspended. Invitations to it have ended, so invite its next holder again."
+                "{email} is free, and its earlier account is suspended. Invitations to this address were cancelled, so invite its next \
+                 owner again."
             ))
         }
     }
@@ -77,7 +79,9 @@ async fn find(service: &Service, Newcomer { email, subject }: Newcomer) -> Resul
     let mut disputes = service.address_disputes(Some(service.account_by_email(&email).await?)).await?;
     disputes.retain(|dispute| subject.as_ref().is_none_or(|subject| *subject == dispute.subject));
     if disputes.len() > 1 {
-        return Err(AppError::invalid("subject", format!("Several people have come with {email}. Choose one with --subject.")).into());
+        return Err(
+            AppError::invalid("subject", format!("Several people have tried to sign in with {email}. Choose one with --subject.")).into()
+        );
     }
     let none = || AppError::invalid("email", format!("There is no such dispute about {email}. “quorum account disputes” lists them."));
     Ok(disputes.pop().ok_or_else(none)?)

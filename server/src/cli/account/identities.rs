@@ -13,13 +13,13 @@ use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 
 #[derive(Debug, Subcommand)]
 pub enum IdentityCommand {
-    /// List who an account is at each provider, and the groups that the provider last sent
+    /// List an account's identity at each provider, and the groups that the provider last sent
     Identities {
         /// E-mail address of the account
         #[arg(long)]
         email: String,
     },
-    /// Let a person at a provider open an account, or many people theirs. Later votes of these accounts are marked
+    /// Link accounts to identities at a provider, so that these people can sign in to them. The accounts' later votes are marked
     Link(Box<LinkArgs>),
 }
 
@@ -32,13 +32,13 @@ pub struct LinkArgs {
     /// E-mail address of the account
     #[arg(long, required_unless_present = "file", requires = "subject")]
     email: Option<String>,
-    /// The person's id at the provider, as it sends it in the claim sub
+    /// The person's id at the provider, which the provider sends in the claim `sub`
     #[arg(long, requires = "email", allow_hyphen_values = true)]
     subject: Option<String>,
-    /// File with an address, a comma and a subject on each line, or `-` for standard input. All are linked, or none
+    /// File with an e-mail address, a comma and a subject on each line, or `-` for standard input. If one line fails, nothing is linked
     #[arg(long, value_name = "FILE", conflicts_with_all = ["email", "subject"])]
     file: Option<PathBuf>,
-    /// Link them. Without it, only prints what would follow
+    /// Go ahead. Without --yes, the command only prints what would happen
     #[arg(long)]
     yes: bool,
     #[command(flatten)]

@@ -16,8 +16,8 @@ use super::{report, restore};
 use crate::cli::{CliError, database, io};
 use crate::config::DatabaseConfig;
 
-const SCRATCH_ADVICE: &str = "The drill has just created this database, but a pooler such as PgBouncer, or pg_hba.conf, may admit only the \
-    databases that it lists. Give the drill the address of PostgreSQL itself with --database-url, or name an empty database with --into.";
+const SCRATCH_ADVICE: &str = "The drill has just created this database, but a pooler such as PgBouncer, or pg_hba.conf, may allow only the \
+    databases that it lists. Give the drill the URL of PostgreSQL itself with --database-url, or name an empty database with --into.";
 const INTO_ADVICE: &str = "Check the URL after --into. The database must exist, and a pooler such as PgBouncer must list it.";
 
 enum Failure {
@@ -56,7 +56,7 @@ struct Drill {
     has_committed: bool,
 }
 
-/// Runs the drill and prints its verdict. Returns whether the backup can be brought back without faults.
+/// Runs the drill and prints its verdict. Returns whether the backup can be restored without faults.
 pub async fn run(settings: &DatabaseConfig, file: &Path, into: Option<String>, pictures: PictureTarget) -> Result<bool, CliError> {
     let began = Instant::now();
     let attempt = async {
@@ -72,11 +72,11 @@ pub async fn run(settings: &DatabaseConfig, file: &Path, into: Option<String>, p
     };
     match Box::pin(attempt).await {
         Ok((moment, (summary, faults))) if faults.is_empty() => {
-            io::print(&format!("The backup of {moment} can be brought back: {}.", report::contents(&summary, began)))?;
+            io::print(&format!("The backup of {moment} can be restored: {}.", report::contents(&summary, began)))?;
             return Ok(true);
         }
         Ok((moment, (_, faults))) => io::print(&format!("The backup of {moment} restores, but with faults:\n{}", faults.join("\n")))?,
-        Err(Failure::Backup(why)) => io::print(&format!("The backup cannot be brought back. {why}"))?,
+        Err(Failure::Backup(why)) => io::print(&format!("The backup cannot be restored. {why}"))?,
         Err(Failure::Drill(why)) => io::warn(&format!("The drill could not be completed. {why}")),
     }
     Ok(false)
@@ -90,7 +90,8 @@ impl Drill {
         let mut owner = self.interruption.guard(database::dedicated(settings)).await??;
         let name = scratch::create(&mut owner).await.map_err(|error| {
             Failure::Drill(format!(
-                "A scratch database cannot be created ({error}). Give the user the right CREATEDB, or name an empty database with --into."
+                "A scratch database cannot be created ({error}). Give the database user the CREATEDB permission, or name an empty \
+                 database with --into."
             ))
         })?;
         let found = match database::with_name(settings, &name) {
@@ -136,7 +137,9 @@ async fn require_scratch(db: &mut PgConnection, name: Option<&str>) -> Result<()
     let current = scratch::current_name(db).await?;
     let has_tables = catalogue::list_objects(db).await?.iter().any(|(name, _)| catalogue::is_ours(name));
     if has_tables || name.is_some_and(|name| name != current) {
-        return Err(Failure::Drill(format!("The database {current} is not an empty one for the drill. Name one with --into.")));
+        return Err(Failure::Drill(format!(
+            "The database {current} is not an empty scratch database. Name an empty database with --into."
+        )));
     }
     Ok(())
 }

@@ -24,17 +24,17 @@ pub struct RestoreArgs {
     /// A file that “quorum backup” wrote, or `-` for standard input
     #[arg(value_name = "FILE|-")]
     file: PathBuf,
-    /// Sign everybody out, as after a break-in. Browsers then no longer send back the edits that the backup lacks
+    /// Sign everybody out, for example after a break-in. Browsers then do not resend the edits that were made after the backup
     #[arg(long)]
     end_sessions: bool,
-    /// Make a copy for trying things, which sends no e-mail until its operator allows it, and has all webhooks, chat and code hosts
-    /// switched off
+    /// Restore as a test copy. The copy sends no e-mail until its operator allows it, and all its integrations are switched off
     #[arg(long)]
     copy: bool,
-    /// Only prove that the backup can be restored, in a scratch database that is dropped afterwards. Exits with 0 or 1
+    /// Only test that the backup can be restored, in a scratch database that is dropped afterwards. Exits with 0 if the test passes, and
+    /// with 1 otherwise
     #[arg(long, conflicts_with_all = ["end_sessions", "copy"])]
     drill: bool,
-    /// An empty database for the drill, if the user may not create one. It is emptied again
+    /// An empty database for the drill, if the database user may not create one. It is emptied again afterwards
     #[arg(long, requires = "drill", value_name = "URL")]
     into: Option<String>,
     #[command(flatten)]
@@ -61,7 +61,9 @@ pub async fn run(settings: &DatabaseConfig, arguments: RestoreArgs) -> Result<bo
 
     let moment = report::moment(reader.manifest.created_at);
     io::print(&format!("Restored the backup of {moment}: {}.", report::contents(&summary, began)))?;
-    io::print(&format!("Each team skips {SKIPPED_NUMBERS} design numbers, so that links to newer designs do not lead to others."))?;
+    io::print(&format!(
+        "Each team skips {SKIPPED_NUMBERS} design numbers, so that links to designs created after the backup do not open other designs."
+    ))?;
     io::print(&format!("Each design skips {SKIPPED_NUMBERS} proposal numbers for the same reason."))?;
     io::print(if end_sessions {
         "Everybody is signed out. API tokens still work."
@@ -71,19 +73,19 @@ pub async fn run(settings: &DatabaseConfig, arguments: RestoreArgs) -> Result<bo
     io::print(if mail_paused {
         "This is a copy: it sends no e-mail until the operator allows it."
     } else {
-        "Once started, it sends e-mail to real people. For a copy to try things on, restore with --copy instead."
+        "Once started, this Quorum sends e-mail to real people. For a test copy, restore with --copy instead."
     })?;
     if summary.rows_of("connections") > 0 {
         io::print(if copy {
-            "Webhooks, chat and code hosts are switched off, until a team's admin switches each on."
+            "Integrations (webhooks, chat and code hosts) are switched off until a team's admin switches each one on."
         } else {
-            "Webhooks, chat and code hosts need the same QUORUM_SECRETS_KEY as before, which the backup does not contain."
+            "Integrations (webhooks, chat and code hosts) need the same QUORUM_SECRETS_KEY as before, which the backup does not contain."
         })?;
     }
     io::print(Restore::ADVICE)?;
     let faults = interruption.guard(find_faults(settings, &summary)).await??;
     if faults.is_empty() {
-        io::print("The audit records are as they were recorded.")?;
+        io::print("The audit records are intact.")?;
     } else {
         io::print(&format!("The backup is restored, but the data already had these faults:\n{}", faults.join("\n")))?;
     }

@@ -45,7 +45,7 @@ pub async fn check(settings: &AddressConfig, database: Option<&str>) -> Result<V
                  websockets and the header Origin."
             ));
         }
-        status => return Err(lost(&format!("is answered with {status}"))),
+        status => return Err(lost(&format!("gets the response {status}"))),
     }
     let theirs = first_message(response).await.ok_or_else(|| lost("is cut off"))?;
     if database.is_some_and(|ours| ours != theirs) {
@@ -59,7 +59,7 @@ async fn check_readiness(url: &str) -> Result<(), String> {
         if is_about_a_certificate(&reason) {
             format!(
                 "The certificate of {url} is not accepted ({reason}). Give the proxy a valid one for the host in QUORUM_PUBLIC_URL, or add \
-                 your own authority to the system's certificates."
+                 your own certificate authority to the system's certificates."
             )
         } else {
             format!("{url} cannot be reached ({reason}). {ADVICE}")
@@ -71,9 +71,9 @@ async fn check_readiness(url: &str) -> Result<(), String> {
             Err(format!("The Quorum at {url} is not ready: {text}. See its log, and check the DATABASE_URL that it was started with."))
         }
         StatusCode::BAD_GATEWAY | StatusCode::SERVICE_UNAVAILABLE | StatusCode::GATEWAY_TIMEOUT => {
-            Err(format!("A proxy answers at {url}, but does not reach Quorum ({status}). {ADVICE}"))
+            Err(format!("A proxy responds at {url}, but does not reach Quorum ({status}). {ADVICE}"))
         }
-        _ => Err(format!("Another server than Quorum answers at {url}/readyz ({status}). {ADVICE}")),
+        _ => Err(format!("A server other than Quorum responds at {url}/readyz ({status}). {ADVICE}")),
     }
 }
 

@@ -120,7 +120,7 @@ fn zone_warning(UnknownZone { slug, name, known_as }: &UnknownZone) -> String {
     match known_as {
         Some(known) => format!("{problem}. The server renames it to {known} when it starts."),
         None => format!(
-            "{problem}, which counts in UTC meanwhile. Update PostgreSQL and its tzdata, or choose another zone in the team's settings."
+            "{problem}, so the team uses UTC for now. Update PostgreSQL and its tzdata, or choose another zone in the team's settings."
         ),
     }
 }

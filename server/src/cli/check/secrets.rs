@@ -1,4 +1,4 @@
-//! The line about the key that seals the secrets of teams' connections.
+//! The line about the key that encrypts the secrets of teams' integrations.
 
 use model::ids::ConnectionId;
 use platform::sealing::Keys;
@@ -7,7 +7,7 @@ use super::Verdict;
 use crate::cli::database;
 use crate::config::DatabaseConfig;
 
-/// Tries the keys on every connection. Takes no settings if the database did not answer.
+/// Tries the keys on every integration. Takes no settings if the database did not answer.
 pub async fn check(settings: Option<&DatabaseConfig>, keys: Keys) -> Result<Verdict, String> {
     let Some(settings) = settings else { return Ok(super::database::skipped()) };
     let mut connection = database::dedicated(settings).await.map_err(|error| error.to_string())?;
@@ -18,14 +18,17 @@ pub async fn check(settings: Option<&DatabaseConfig>, keys: Keys) -> Result<Verd
 fn judge(keys: &Keys, rows: &[(ConnectionId, Vec<u8>)]) -> Verdict {
     let locked = rows.iter().filter(|(id, sealed)| keys.open(id.0.as_bytes(), sealed).is_none()).count();
     let older = rows.iter().filter(|(id, sealed)| keys.needs_older(id.0.as_bytes(), sealed)).count();
-    let share = |count: usize| format!("{count} of the teams' connections");
+    let share = |count: usize| format!("{count} of the teams' integrations");
     if locked > 0 {
         let advice = service::explain_missing_key(keys);
-        Verdict::Warning(format!("No key opens {}, so the server switches them off. {advice}", share(locked)))
+        Verdict::Warning(format!("No key decrypts the secrets of {}, so the server switches them off. {advice}", share(locked)))
     } else if older > 0 {
-        Verdict::Warning(format!("Only the second key opens {}. Restart the server with both keys before you remove it.", share(older)))
+        Verdict::Warning(format!(
+            "Only the second key decrypts the secrets of {}. Restart the server with both keys before you remove the second.",
+            share(older)
+        ))
     } else if keys.is_set() {
-        Verdict::Ok("The key opens all of the teams' connections. Keep a copy of it, because backups do not contain it.".into())
+        Verdict::Ok("The key decrypts the secrets of all integrations. Keep a copy of the key, because backups do not contain it.".into())
     } else {
         let advice = "To allow them, set QUORUM_SECRETS_KEY to what `openssl rand -hex 32` prints.";
         Verdict::Ok(format!("No key is set, so teams cannot add webhooks, chat or code hosts. {advice}"))

@@ -14,8 +14,8 @@ use crate::config::{PictureConfig, ServeConfig};
 
 pub const BUCKET_ADVICE: &str = "Check QUORUM_PICTURES, AWS_ENDPOINT, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.";
 const FOLDER_ADVICE: &str = "Set QUORUM_PICTURES to a folder that the server's user may write to.";
-pub const BUS_ADVICE: &str =
-    "Check that NATS is running, the address and credentials in QUORUM_BUS, and that they may publish and subscribe to `quorum.>`.";
+pub const BUS_ADVICE: &str = "Check that NATS is running, and check the URL and credentials in QUORUM_BUS. The NATS user must be allowed \
+    to publish and subscribe to `quorum.>`.";
 pub const MAIL_ADVICE: &str = "Check the host, port, encryption, user and password in QUORUM_SMTP_URL.";
 
 /// The bus drops messages until both connections are up, so the message is repeated.
@@ -24,7 +24,9 @@ const REPEAT_AFTER: Duration = Duration::from_millis(100);
 const TRY_SERVERS_FOR: Duration = Duration::from_secs(5);
 
 pub async fn pictures(settings: &PictureConfig) -> Result<Verdict, String> {
-    let Some(store) = settings.store().map_err(|error| error.0)? else { return Ok(Verdict::Ok("They are kept in the database.".into())) };
+    let Some(store) = settings.store().map_err(|error| error.0)? else {
+        return Ok(Verdict::Ok("Pictures are kept in the database.".into()));
+    };
     let advice = if settings.pictures.as_ref().is_some_and(|url| url.scheme() == "file") { FOLDER_ADVICE } else { BUCKET_ADVICE };
     match store.round_trip().await {
         Ok(true) => Ok(Verdict::Ok("A test file was stored and read back.".into())),
@@ -35,7 +37,7 @@ pub async fn pictures(settings: &PictureConfig) -> Result<Verdict, String> {
 
 /// Sends a message from one connection to another.
 pub async fn bus(address: Option<&str>) -> Result<Verdict, String> {
-    let Some(address) = address else { return Ok(Verdict::Ok("None is set, so run only one process.".into())) };
+    let Some(address) = address else { return Ok(Verdict::Ok("No bus is set, so run only one process.".into())) };
     let connect = async || serve::connect_bus(address).await.map_err(|error| error.to_string());
     let (sender, receiver, topic) = (connect().await?, connect().await?, format!("check.{}", fresh_id().simple()));
     let (began, mut messages) = (Instant::now(), None);
@@ -58,7 +60,7 @@ pub async fn mail(settings: &ServeConfig, to: Option<&lettre::Address>) -> Resul
     let Some(mailer) = settings.mail.mailer(&settings.address).map_err(|error| error.0)? else {
         return match to {
             Some(_) => Err("--mail-to needs a mail server. Set QUORUM_SMTP_URL and QUORUM_MAIL_FROM.".into()),
-            None => Ok(Verdict::Ok("None is set, so people pass links on by hand.".into())),
+            None => Ok(Verdict::Ok("No mail server is set, so people pass links on by hand.".into())),
         };
     };
     if let Some(problem) = settings.mail.password_problem() {

@@ -14,8 +14,8 @@ use crate::cli::io::print;
 use crate::cli::{CliError, database};
 use crate::config::DatabaseConfig;
 
-pub const WAYS_OUT: &str = "Check QUORUM_PICTURES first. If a file is really lost, upload it again in its team, take it from a backup with \
-    “quorum picture repair FILE”, or remove it with “quorum picture remove”.";
+pub const WAYS_OUT: &str = "Check QUORUM_PICTURES first. If a file is really lost, upload it again in its team, restore it from a \
+    backup with “quorum picture repair FILE”, or remove it with “quorum picture remove”.";
 
 type Store<'a> = Option<&'a ::pictures::PictureStore>;
 
@@ -40,7 +40,7 @@ pub async fn repair(settings: &DatabaseConfig, service: &Service, store: Store<'
     }
     let repaired = missing.len() - wanted.len();
     missing.retain(|picture| wanted.contains(&picture.path()));
-    print(&format!("Took {} from the backup.", count(repaired as u64, "picture")))?;
+    print(&format!("Restored {} from the backup.", count(repaired as u64, "picture")))?;
     report(service, &missing).await
 }
 

@@ -13,19 +13,20 @@ use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 /// The people to invite.
 #[derive(Args, Debug)]
 pub struct InviteArgs {
-    /// Addresses, also as `Name <address>` and separated by commas, semicolons or lines. `-` reads them from standard input
+    /// E-mail addresses, plain or as `Name <address>`, separated by commas, semicolons or line breaks. `-` reads them from standard input
     #[arg(required = true, value_name = "ADDRESS")]
     invitees: Vec<String>,
     /// The team's slug
     #[arg(long, value_name = "SLUG")]
     team: String,
-    /// E-mail address of the team admin who invites. The invitations name them, and end when they are no longer an admin
+    /// E-mail address of the team admin who invites. The invitations show this person's name, and stop working if the person is no longer
+    /// an admin
     #[arg(long, value_name = "EMAIL")]
     by: String,
     /// viewer, commenter, editor or admin
     #[arg(long, required_unless_present = "again")]
     role: Option<Role>,
-    /// Send their open invitations again, for seven more days. The links that were shown before stop working
+    /// Resend these people's open invitations, valid for seven more days. The links that were shown before stop working
     #[arg(long, conflicts_with = "role")]
     again: bool,
     #[command(flatten)]

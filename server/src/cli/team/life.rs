@@ -9,7 +9,7 @@ use crate::cli::io::{confirm, print};
 
 #[derive(Debug, Subcommand)]
 pub enum LifeCommand {
-    /// Change a team's name or slug. Its former slugs keep leading to it, and no other team can get them
+    /// Change a team's name or slug. URLs with a former slug keep working, and no other team can use that slug
     #[command(group(ArgGroup::new("new").required(true).multiple(true)))]
     Rename {
         /// The team's slug
@@ -36,7 +36,7 @@ pub struct StateArgs {
     /// Make the team active again instead
     #[arg(long)]
     undo: bool,
-    /// Do it, after saying what will follow
+    /// Go ahead. Without --yes, the command only prints what would happen
     #[arg(long)]
     yes: bool,
 }

@@ -65,7 +65,7 @@ async fn a_failed_restore_leaves_nothing_and_can_be_repeated(db: PgPool) {
         (pack(&renamed), "is not the name of a picture"),
         (with_json(&entries, "end.json", |end| end["rows"]["reviews"] = json!(7)), "numbers of rows"),
         (with_json(&entries, "end.json", |end| end["audit_heads"][0]["nth"] = json!(99)), "audit records do not end"),
-        (with_json(&entries, "quorum.json", |start| start["tables"][0]["columns"][0]["name"] = json!("a\"; --")), "is not as schema"),
+        (with_json(&entries, "quorum.json", |start| start["tables"][0]["columns"][0]["name"] = json!("a\"; --")), "does not match schema"),
     ];
     for (bytes, words) in cases {
         std::fs::write(world.file("damaged.tar"), bytes).unwrap();
@@ -94,7 +94,7 @@ async fn another_kind_of_file_is_named(db: PgPool) {
         (b"--\n-- PostgreSQL database dump\n".to_vec(), "psql"),
         (b"\x1f\x8b\x08\0".to_vec(), "gzip -dc"),
         (b"age-encryption.org/v1\n".to_vec(), "age -d"),
-        (b"# Ledger\n".repeat(100), "not a backup of Quorum"),
+        (b"# Ledger\n".repeat(100), "not a Quorum backup"),
         (through_terminal, "CRLF"),
         (with_json(&entries, "quorum.json", |start| start["migration"] = json!(9999)), "newer release"),
         (with_json(&entries, "quorum.json", |start| start["format"] = json!(2)), "newer release"),

@@ -20,14 +20,14 @@ async fn a_drill_drops_its_database_however_it_ends(db: PgPool) {
     let store = world.file("store");
     std::fs::create_dir(&store).unwrap();
     let drilled = restore(&owner, &file, &["--drill", "--pictures", &format!("file://{}", store.display())]).await;
-    assert_says(&drilled, 0, "can be brought back: 1 team, 1 design, 1 picture");
+    assert_says(&drilled, 0, "can be restored: 1 team, 1 design, 1 picture");
     assert_eq!((ask(&owner, DATABASES).await.as_str(), count_objects(&owner).await), ("1", 0));
     assert_eq!(store.read_dir().unwrap().count(), 0);
 
     let whole = std::fs::read(&file).unwrap();
     let half = &whole[..whole.len() / 2];
     std::fs::write(&file, half).unwrap();
-    assert_says(&restore(&owner, &file, &["--drill"]).await, 1, "cannot be brought back. The backup is cut off");
+    assert_says(&restore(&owner, &file, &["--drill"]).await, 1, "cannot be restored. The backup is cut off");
     assert_eq!(ask(&owner, DATABASES).await, "1");
 
     let mut drill = quorum(&owner, &["restore", "--drill", "-"]).stdin(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
@@ -52,7 +52,7 @@ async fn a_drill_in_a_given_database_names_damaged_texts_and_records(db: PgPool)
     execute(&world.url, &damage).await;
     let (file, owner) = (world.back_up().await, plain_owner(&db, "").await);
     assert_says(&restore(&owner, &file, &["--drill"]).await, 1, "--into");
-    assert_says(&restore(&owner, &file, &["--drill", "--into", &world.url]).await, 1, "is not an empty one");
+    assert_says(&restore(&owner, &file, &["--drill", "--into", &world.url]).await, 1, "is not an empty scratch database");
     assert_eq!(ask(&world.url, "select count(*) from designs").await, "2");
 
     let drilled = restore(&world.url, &file, &["--drill", "--into", &owner]).await;

@@ -45,7 +45,7 @@ async fn lost_pictures_are_named_until_each_is_uploaded_repaired_or_removed(db: 
     assert_eq!([world.upload(1).await, world.upload(2).await], [missing, damaged]);
     assert_says(&back_up().await, 1, "lacks 2 pictures");
     assert_eq!(older.each_ref().map(|file| file.exists()), [false, true, false], "only the last one with a lost picture stays");
-    assert_says(&command(&["picture", "repair", complete]).await, 1, "Took 1 picture");
+    assert_says(&command(&["picture", "repair", complete]).await, 1, "Restored 1 picture");
     assert_says(&command(&["picture", "verify"]).await, 1, &format!("{} of payments is missing", &unwanted[10..]));
     let pasted = format!("![Plan]({}{unwanted})", world.server.url);
     assert_says(&command(&["picture", "remove", "--team", "payments", &pasted]).await, 2, "again with --yes");
@@ -57,5 +57,5 @@ async fn lost_pictures_are_named_until_each_is_uploaded_repaired_or_removed(db: 
     assert_says(&back_up().await, 0, "4 pictures");
     let left: Vec<_> = world.folder.path().read_dir().unwrap().map(|entry| entry.unwrap().path()).collect();
     assert_eq!(left.len(), 1);
-    assert_says(&restore(&empty_database(&db).await, &left[0], &[]).await, 0, "The audit records are as they were recorded.");
+    assert_says(&restore(&empty_database(&db).await, &left[0], &[]).await, 0, "The audit records are intact.");
 }

@@ -75,7 +75,7 @@ async fn a_plain_owner_gets_every_row_back_and_work_goes_on(db: PgPool) {
     let target = plain_owner(&db, "").await;
     // A server that was started too early has left its tables.
     succeed(&mut quorum(&target, &["migrate"])).await;
-    assert_says(&restore(&target, &file, &[]).await, 0, "The audit records are as they were recorded.");
+    assert_says(&restore(&target, &file, &[]).await, 0, "The audit records are intact.");
     assert_eq!(describe(&target).await, original);
     let backed_up_at = ask(&world.url, "select backed_up_at from instance").await;
     world.server.make_operator(&world.ada).await;

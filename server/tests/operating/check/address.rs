@@ -50,8 +50,8 @@ async fn check_tells_apart_the_ways_to_reach_the_wrong_quorum(db: PgPool) {
 #[testkit::test(slow)]
 async fn check_tells_apart_what_else_may_answer_at_the_address() {
     for (status, text, part) in [
-        (200, "It works!", "Another server"),
-        (302, "", "Another server"),
+        (200, "It works!", "A server other than Quorum"),
+        (302, "", "A server other than Quorum"),
         (502, "Bad Gateway", "does not reach Quorum"),
         (503, "the database does not answer", "is not ready"),
     ] {

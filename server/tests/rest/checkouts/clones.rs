@@ -141,7 +141,7 @@ async fn a_push_takes_a_title_and_a_picture_but_no_conflict_markers(db: PgPool) 
     play(&checkout, "git switch old; I night>noon; commit; git switch main").await;
     assert!(!checkout.git("merge old"));
     let refused: Value = checkout.quorum("push").await;
-    assert!(refused["error"]["detail"].as_str().unwrap().starts_with("plan.md:7 has the markers"), "{refused}");
+    assert!(refused["error"]["detail"].as_str().unwrap().starts_with("plan.md:7 contains git conflict markers"), "{refused}");
 }
 
 #[testkit::test(slow)]

@@ -52,7 +52,7 @@ async fn an_altered_commit_is_taken_back_and_the_next_run_works(db: PgPool) {
     }
     assert_eq!((repository.sync(0).await.as_str(), repository.proposals(1).await), (QUIET, CASES.len() + 1));
     repository.shell("echo Altered. >>docs/0001-ledger.md; git commit --all --amend --no-edit");
-    assert!(repository.sync(1).await.contains("names D-1@v14, but has another text"));
+    assert!(repository.sync(1).await.contains("names D-1@v14, but contains a different text"));
 }
 
 #[testkit::test(slow)]

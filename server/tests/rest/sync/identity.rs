@@ -73,7 +73,7 @@ async fn a_file_is_followed_wherever_it_goes(db: PgPool) {
 
     repository.commit("cy", "private/pay.md", "# What everybody earns\n");
     world.ada.post("/teams/payments/designs/1/path", json!({ "path": "private/pay.md" })).await.assert_ok();
-    assert!(laptop.run(0, &["sync", "drafts"]).await.contains("has no text of D-1"));
+    assert!(laptop.run(0, &["sync", "drafts"]).await.contains("does not contain the text of D-1"));
     assert_eq!(repository.proposals(1).await, 3);
 }
 

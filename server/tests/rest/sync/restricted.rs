@@ -80,7 +80,7 @@ async fn its_template_is_no_secret(db: PgPool) {
     assert_eq!(open_paths(&repository).await, [super::FILE, "docs/template.md"]);
 
     repository.shell("(text 4; text house) >docs/4-plan.md; (text 5; text foreign) >docs/5-plan.md; by cy");
-    assert!(repository.sync(0).await.contains("docs/5-plan.md: It has text of a restricted design"));
+    assert!(repository.sync(0).await.contains("docs/5-plan.md: It contains text from a restricted design"));
     repository.laptop.run(0, &["sync", "docs", "--allow-copy", "docs/5-plan.md"]).await;
     assert_eq!(open_paths(&repository).await, [super::FILE, "docs/4-plan.md", "docs/5-plan.md", "docs/template.md"]);
 }

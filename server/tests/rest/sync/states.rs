@@ -60,7 +60,7 @@ async fn superseded_by_passes_both_ways(db: PgPool) {
     assert_eq!((repository.sync(0).await.as_str(), &world.design("1").await["state"]), (QUIET, &json!("superseded")));
 
     set(1, DesignState::Accepted, None).await;
-    assert!(repository.sync(0).await.contains("D-1 still holds"));
+    assert!(repository.sync(0).await.contains("D-1 was not marked as superseded"));
     set(2, DesignState::Superseded, Some(1)).await;
     repository.sync(0).await;
     let list = repository.git(&["show", "HEAD:docs/SUPERSEDED.md"]);

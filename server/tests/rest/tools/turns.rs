@@ -60,7 +60,7 @@ async fn a_reviewer_hears_that_a_suggestion_was_accepted(db: PgPool) {
     let suggestion = json!({ "proposal": "D-1", "quote": "holds the entries", "replacement": "keeps the entries" });
     call(&world.server, &world.bo.token, "comment", suggestion).await.unwrap();
     call(&world.server, &agent.token, "answer", json!({ "thread": world.threads(&id).await[0]["id"], "accept": 1 })).await.unwrap();
-    assert_says(&turn(&world, &world.bo).await, &["It is your turn.", "accepted", "a reply hands it back"]);
+    assert_says(&turn(&world, &world.bo).await, &["It is your turn.", "accepted", "a reply hands the point back"]);
 }
 
 #[testkit::test]

@@ -26,7 +26,7 @@ impl Checkout {
         let Some(head) = git.head() else { return Ok(None) };
         let is_shallow = git.is_shallow()?;
         let history = if is_shallow {
-            warn("This clone is shallow, so authors and dates are not taken from git. “git fetch --unshallow” gets its history.");
+            warn("This clone is shallow, so authors and dates are not taken from git. To get them, run “git fetch --unshallow”.");
             History::default()
         } else {
             History::read(&git, source, entries)?

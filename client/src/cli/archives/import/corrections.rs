@@ -65,7 +65,7 @@ impl Corrections {
                 all.push(refused("A design keeps its number, because links and the record use it."));
             }
             if fields.action == Some(Action::Keep) {
-                all.push(refused("A design cannot become a kept file. \"undo\": true archives it."));
+                all.push(refused("A design cannot be turned into a kept file. To archive it, use \"undo\": true."));
             }
         }
         Ok(Self(all))

@@ -92,7 +92,7 @@ pub fn table(rows: &[Row]) -> String {
         let _ = writeln!(out, "{:width$}  {:5}  {}{note}", group[0].status_word, group.len(), state_name(group[0].state));
     }
     if groups.iter().flatten().any(|row| row.guess.is_some()) {
-        out.push_str("To give all files of a word another state, add --status WORD=STATE.\n");
+        out.push_str("To change the state of all files with a status word, add --status WORD=STATE.\n");
     }
     out
 }

@@ -8,8 +8,8 @@ use super::super::phrases::{self, Phrase, Place};
 use super::{Base, MIN_BORROWED, Past};
 use crate::Result;
 
-pub const LEFT_OUT: &str = "It has text of a restricted design, so it was not sent. If the whole team may read it, add --allow-copy with \
-                            its path. “quorum import --restricted” sends a new file as a restricted design.";
+pub const LEFT_OUT: &str = "It contains text from a restricted design, so it was not sent. If the whole team may read it, add \
+                            --allow-copy with its path. “quorum import --restricted” sends a new file as a restricted design.";
 
 /// Which files belong to restricted designs.
 pub struct Restricted {

@@ -131,7 +131,7 @@ impl Committer<'_> {
         // Somebody may have saved a file while the hook ran.
         if let Ok(saved) = self.git.text(&["stash", "create"]) {
             self.git.on_files(&[&Git::NO_HOOKS[..], &["checkout", "--quiet", "HEAD"]].concat(), &changed)?;
-            warn(&format!("{deed} What was not committed was undone, and is kept in the commit {saved}."));
+            warn(&format!("{deed} The uncommitted changes were undone. You can recover them from the commit {saved}."));
         } else {
             warn(&deed);
         }
@@ -139,7 +139,7 @@ impl Committer<'_> {
     }
 
     fn blame(&self, hooks: &[&str], deed: &str) -> Error {
-        let advice = "Have the hook leave these commits alone, or add --no-hooks.";
+        let advice = "Make the hook skip these commits, or add --no-hooks.";
         Error::new("file", format!("{} {deed}. The file and the branch are as they were. {advice}", self.culprit(hooks)))
     }
 

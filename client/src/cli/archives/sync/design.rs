@@ -59,7 +59,7 @@ impl Run<'_> {
             }
             self.warn_of_markers(row, versions.last().map_or("", |version| &version.file.text));
             if self.is_dry {
-                self.note(path, Outcome::Proposed, format!("Its changes would be proposed, as far as D-{number} lacks them."));
+                self.note(path, Outcome::Proposed, format!("Any of its changes that D-{number} lacks would be proposed."));
                 return Ok(());
             }
             let proposal = match self.propose(design, row, &lineage, &base).await {
@@ -76,7 +76,11 @@ impl Run<'_> {
             Some((None, proposal)) => {
                 if latest > held {
                     let advice = format!("Merge D-{number}/P-{}, or undo the change in git.", proposal.unwrap_or(1));
-                    self.note(path, Outcome::Conflict, format!("Both it and D-{number} have changed, so it was left alone. {advice}"));
+                    self.note(
+                        path,
+                        Outcome::Conflict,
+                        format!("The file and D-{number} have both changed, so the file was left alone. {advice}"),
+                    );
                 } else if latest > 0 && !lineage.is_changed && source.is_some_and(|source| !source.is_open) {
                     self.note(path, Outcome::Warning, format!("It differs from D-{number}, and the proposal with its changes was closed."));
                 }
@@ -109,7 +113,7 @@ impl Run<'_> {
         let Some((commit, _)) = self.past.history.of(row).pop() else { return };
         if let Some(name) = commit.design.as_ref().filter(|name| name.starts_with(&format!("D-{number}@"))) {
             let advice = "If a git hook altered it, revert that commit and add --no-hooks.";
-            self.note(&row.path, Outcome::Warning, format!("Commit {} names {name}, but has another text. {advice}", commit.id));
+            self.note(&row.path, Outcome::Warning, format!("Commit {} names {name}, but contains a different text. {advice}", commit.id));
         }
     }
 
@@ -119,8 +123,10 @@ impl Run<'_> {
         let last_sent = source.filter(|source| source.is_open && !lineage.has_sent).and_then(|source| source.commit.as_deref());
         let reason = match last_sent.filter(|commit| !self.git.has(commit)) {
             // Sending an older file would undo the newer one in its proposal.
-            Some(commit) => format!("D-{number} has changes from commit {commit}, which is not here. Pull first, or close their proposal."),
-            None if !self.is_committed(row) => "It has changes that are not committed, so it was left alone.".into(),
+            Some(commit) => {
+                format!("D-{number} has changes from commit {commit}, which this checkout lacks. Run “git pull”, or close the proposal.")
+            }
+            None if !self.is_committed(row) => "It has changes that are not committed, so it was left alone. Commit them first.".into(),
             None if self.past.would_leak(row, base, &self.restricted)? => {
                 self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
                 return Ok(false);
@@ -140,12 +146,12 @@ impl Run<'_> {
         };
         let name = format!("D-{}/P-{proposal}", design.number);
         let (outcome, result) = if self.is_dry {
-            (Outcome::Reverted, format!("They would be taken out of {name}."))
+            (Outcome::Reverted, format!("They would be removed from {name}."))
         } else {
             let by = self.past.authorship(row, &Base { commit: lineage.undone.as_deref(), ..base(design, lineage, versions) })?;
             match self.sender.change(design.number, row, self.last_commit(row), &by, Some(lineage.held.0)).await {
                 Ok(updated) if updated.closed.is_some() => (Outcome::Reverted, format!("{name} is closed.")),
-                Ok(_) => (Outcome::Reverted, format!("They were taken out of {name}, which stays open with its other changes.")),
+                Ok(_) => (Outcome::Reverted, format!("They were removed from {name}, which stays open with its other changes.")),
                 Err(error) if matches!(error.status, Some(403 | 409)) => {
                     (Outcome::Warning, format!("{name} still has them. Close it, or edit it."))
                 }

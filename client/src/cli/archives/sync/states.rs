@@ -34,7 +34,11 @@ impl Run<'_> {
         match self.sender.api.post(&format!("/teams/{}/designs/{number}/file/status", self.sender.team), json!({})).await {
             Ok(Superseded { successor }) => self.note(path, Outcome::Superseded, format!("D-{number} is now superseded by D-{successor}.")),
             Err(error) if error.is_temporary() => return Err(error),
-            Err(error) => self.note(path, Outcome::Warning, format!("It says that it is superseded, but D-{number} still holds. {error}")),
+            Err(error) => self.note(
+                path,
+                Outcome::Warning,
+                format!("The file says that it is superseded, but D-{number} was not marked as superseded. {error}"),
+            ),
         }
         Ok(())
     }
@@ -54,7 +58,11 @@ impl Run<'_> {
         let found = self.read(list).unwrap_or_default().map(|bytes| decode::text(&bytes).0.replace("\r\n", "\n"));
         if found.as_ref().is_some_and(|found| !found.starts_with(export::MARK)) {
             if wanted.is_some() {
-                self.note(list, Outcome::Warning, "It is somebody's own file, so the designs that no longer hold are not listed.".into());
+                self.note(
+                    list,
+                    Outcome::Warning,
+                    "Quorum did not write this file, so the designs that no longer hold are not listed.".into(),
+                );
             }
             return Ok(());
         }

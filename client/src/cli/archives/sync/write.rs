@@ -128,7 +128,7 @@ impl Run<'_> {
     fn locate(&self, path: &str) -> Result<PathBuf> {
         let location = file_path::is_safe(path).then(|| self.git.root.join(self.sender.source.name(path))).ok_or_else(unexpected)?;
         if resolve(&location)? != location || location.is_symlink() {
-            return Err(Error::new("file", format!("{path} is behind a link, so it was not written.")));
+            return Err(Error::new("file", format!("{path} is behind a symbolic link, so it was not written.")));
         }
         Ok(location)
     }
