@@ -8,7 +8,7 @@ use service::{Actor, Links};
 
 use super::io::{print, read_text};
 use super::{CliError, database, leavers};
-use crate::config::{AddressConfig, DatabaseConfig};
+use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 
 mod address;
 mod disputes;
@@ -24,7 +24,7 @@ pub enum AccountCommand {
     /// Set an account's password and end its sessions, or print a password reset link
     ///
     /// Either way the account's passkeys are removed, and its later votes are marked until its owner resets the password by e-mail.
-    Reset(Reset),
+    Reset(Box<Reset>),
     /// Suspend an account and end its sessions. Its tokens do not work while it is suspended
     Suspend {
         /// E-mail address of the account
@@ -86,15 +86,17 @@ pub struct Reset {
     password_file: Option<PathBuf>,
     #[command(flatten)]
     address: AddressConfig,
+    #[command(flatten)]
+    mail: MailConfig,
 }
 
 pub async fn run(settings: &DatabaseConfig, command: AccountCommand) -> Result<(), CliError> {
     match command {
         AccountCommand::Create(person) => create(settings, person).await,
-        AccountCommand::Reset(reset) => reset_password(settings, reset).await,
+        AccountCommand::Reset(reset) => reset_password(settings, *reset).await,
         AccountCommand::Address(arguments) => address::run(settings, *arguments).await,
         AccountCommand::Identity(command) => identities::run(settings, command).await,
-        AccountCommand::Dispute(command) => disputes::run(&database::service(settings, Links::default()).await?, command).await,
+        AccountCommand::Dispute(command) => disputes::run(settings, command).await,
         AccountCommand::Erase { email, successors, yes } => {
             leavers::erase(&database::service(settings, Links::default()).await?, &email, &successors, yes).await
         }
@@ -121,8 +123,7 @@ async fn create(settings: &DatabaseConfig, person: CreateAccountArgs) -> Result<
 }
 
 async fn reset_password(settings: &DatabaseConfig, reset: Reset) -> Result<(), CliError> {
-    let links = Links::new(reset.address.public_url()?);
-    let service = database::service(settings, links).await?;
+    let service = database::service_with_mail(settings, &reset.address, &reset.mail).await?;
     let account = service.account_by_email(&reset.email).await?;
     match reset.password_file {
         Some(file) => {
@@ -131,6 +132,7 @@ async fn reset_password(settings: &DatabaseConfig, reset: Reset) -> Result<(), C
         }
         None => print(&service.issue_reset_link(account).await?)?,
     }
+    database::finish_mail(&service).await;
     Ok(())
 }
 

@@ -15,6 +15,7 @@ use service::DesignImport;
 use sqlx::{ConnectOptions, PgPool};
 use tempfile::{NamedTempFile, TempPath};
 
+use crate::common::mail::FakeSmtpServer;
 use crate::common::port::free_port;
 
 /// Builds the `quorum` command for the test's database.
@@ -149,10 +150,14 @@ async fn a_token_is_printed_alone_and_works(db: PgPool) {
 }
 
 #[testkit::test(slow)]
-async fn a_reset_link_is_printed_alone_under_the_public_address(db: PgPool) {
+async fn a_reset_link_is_printed_alone_under_the_public_address_and_its_owner_is_told(db: PgPool) {
     create_account(&db, "ada@example.org").await;
-    let link =
-        expect_stdout(&run(&db, &["account", "reset", "--email", "ada@example.org", "--public-url", "https://quorum.example.org"]).await);
+    let mail = FakeSmtpServer::start().await;
+    let settings = format!("--public-url https://quorum.example.org --smtp-url {} --mail-from quorum@example.org", mail.url());
+    let command = format!("account reset --email ada@example.org {settings}");
+    let link = expect_stdout(&run(&db, &command.split(' ').collect::<Vec<_>>()).await);
+    let notice = mail.next().await;
+    assert!(notice.to == "ada@example.org" && notice.text.contains("A password link was created"), "{notice:?}");
     let secret = link.strip_prefix("https://quorum.example.org/reset/").expect("a link").to_owned();
     let server = crate::common::Server::start(db).await;
     server.browser().rpc("accounts/reset_password", &[("link", &secret), ("password", "herons by the weir")]).await.assert_ok();

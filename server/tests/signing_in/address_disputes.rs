@@ -13,6 +13,7 @@ use sqlx::PgPool;
 use time::Duration;
 use tokio_util::sync::CancellationToken;
 
+use crate::common::mail::FakeSmtpServer;
 use crate::common::{Browser, TestResponse};
 use crate::signing_in::provider::{Company, claims, token_status};
 use crate::signing_in::provider_cli::quorum;
@@ -168,7 +169,10 @@ async fn the_commands_list_and_decide(db: PgPool) {
     let same_person = format!("same-person --email {ADDRESS}");
     assert!(run(&same_person).await.unwrap_err().contains("--subject"));
     run(&format!("dismiss --email {ADDRESS} --subject third")).await.unwrap();
-    run(&same_person).await.unwrap();
+    let mail = FakeSmtpServer::start().await;
+    run(&format!("{same_person} --smtp-url {} --mail-from quorum@example.org", mail.url())).await.unwrap();
+    let notice = mail.next().await;
+    assert!(notice.to == ADDRESS && notice.text.contains("A new sign-in opens your Quorum account"), "{notice:?}");
     assert_eq!(company.enter("ada", json!({ "sub": "second" })).await.1.account, ada.account);
     assert!(run(&same_person).await.unwrap_err().contains("quorum account disputes"));
 

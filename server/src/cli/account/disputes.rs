@@ -3,10 +3,11 @@
 use clap::{Args, Subcommand};
 use model::error::AppError;
 use model::instance::AddressDispute;
-use service::{DisputeAnswer, Service};
+use service::{DisputeAnswer, Links, Service};
 
-use crate::cli::CliError;
 use crate::cli::io::{agrees, print};
+use crate::cli::{CliError, database};
+use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 
 #[derive(Debug, Subcommand)]
 pub enum DisputeCommand {
@@ -14,7 +15,7 @@ pub enum DisputeCommand {
     Disputes,
     /// Settle a dispute by giving the new person the account. This ends the account's sessions and unlinks its earlier identity at that
     /// provider. Its later votes are marked
-    SamePerson(Newcomer),
+    SamePerson(Box<SamePerson>),
     /// Dismiss a dispute, and leave the account as it is
     Dismiss(Newcomer),
     /// Suspend an account and remove its e-mail address and password, so that the next person with the address gets a new account
@@ -39,12 +40,28 @@ pub struct Newcomer {
     subject: Option<String>,
 }
 
-pub async fn run(service: &Service, command: DisputeCommand) -> Result<(), CliError> {
+/// The dispute to settle, and how to tell the account's owner.
+#[derive(Args, Debug)]
+pub struct SamePerson {
+    #[command(flatten)]
+    newcomer: Newcomer,
+    #[command(flatten)]
+    address: AddressConfig,
+    #[command(flatten)]
+    mail: MailConfig,
+}
+
+pub async fn run(settings: &DatabaseConfig, command: DisputeCommand) -> Result<(), CliError> {
+    let service = &match &command {
+        DisputeCommand::SamePerson(same) => database::service_with_mail(settings, &same.address, &same.mail).await?,
+        _ => database::service(settings, Links::default()).await?,
+    };
     match command {
         DisputeCommand::Disputes => service.address_disputes(None).await?.iter().try_for_each(|dispute| print(&line(dispute))),
-        DisputeCommand::SamePerson(newcomer) => {
-            let dispute = find(service, newcomer).await?;
+        DisputeCommand::SamePerson(same) => {
+            let dispute = find(service, same.newcomer).await?;
             service.answer_dispute(dispute.id, DisputeAnswer::SamePerson).await?;
+            database::finish_mail(service).await;
             print(&format!(
                 "{:?} at {} now opens the account of {}. Its later votes are marked.",
                 dispute.subject, dispute.provider, dispute.email
