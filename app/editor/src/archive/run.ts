@@ -111,7 +111,7 @@ export class Importer {
         pictures.push([key, { url: await this.#upload(path, hash, work), source: hash }]);
       } catch (error) {
         if (work.signal.aborted || isPassing(error)) throw error;
-        warnings.push(`The picture ${path} did not come along. ${sentenceFor(error)}`);
+        warnings.push(`The picture ${path} was not imported. ${sentenceFor(error)}`);
       }
     }
     return { text, pictures: Object.fromEntries(pictures), fingerprint: planned.fingerprint };
@@ -124,7 +124,7 @@ export class Importer {
         await call(work, "attach", { parent: planned.path, address, path, content });
       } catch (error) {
         if (work.signal.aborted || isPassing(error)) throw error;
-        warnings.push(`The linked file ${path} did not come along. ${sentenceFor(error)}`);
+        warnings.push(`The linked file ${path} was not imported. ${sentenceFor(error)}`);
       }
     }
   }

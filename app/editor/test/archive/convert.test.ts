@@ -18,7 +18,7 @@ test("a web page from Google Docs keeps its title, emphasis, nested lists, links
   const { text, warnings } = (await convert({ "Queues.html": html })).get("Queues.md")!;
   const paragraph = "**Bold** and `code`[^1] [out](https://example.org/a?b=1) [up](#why)";
   assert.equal(text, `# Queues\n\n## Why\n\n${paragraph}\n\n1. One\n   - Inner\n2. Two\n\n![](images/image1.png)\n\n[^1]: A note.\n`);
-  assert.deepEqual(warnings, ["Its comments did not come along."]);
+  assert.deepEqual(warnings, ["Its comments were not imported."]);
 });
 
 test("links lead to the Markdown files, to their headings and to anchors that something links to", async () => {
@@ -38,7 +38,7 @@ test("words stay words, and scripts and frames do not come along", async () => {
   const html = '<p>A List&lt;b&gt; &amp;amp; <a href="java\nscript:go()">this</a></p><script>go()</script><iframe src="x"></iframe>';
   const { text, warnings } = (await convert({ "a.html": html })).get("a.md")!;
   assert.equal(text, "A List\\<b> \\&amp; this\n");
-  assert.deepEqual(warnings, ["Its embedded drawings, videos or frames did not come along."]);
+  assert.deepEqual(warnings, ["Its embedded drawings, videos or frames were not imported."]);
 });
 
 test("embedded pictures become files, each once, and other types are named", async () => {
@@ -47,7 +47,7 @@ test("embedded pictures become files, each once, and other types are named", asy
   assert.deepEqual([...files.keys()], ["docs/My plan-pictures/1.png", "docs/My plan.md"]);
   assert.equal(files.get("docs/My plan-pictures/1.png")!.text, "pixels");
   assert.equal(files.get("docs/My plan.md")!.text, `${"![Plan](My%20plan-pictures/1.png)\n\n".repeat(2)}Plan\n`);
-  assert.match(files.get("docs/My plan.md")!.warnings![0]!, /EMF did not come along/);
+  assert.match(files.get("docs/My plan.md")!.warnings![0]!, /EMF was not imported/);
 });
 
 test("a document that cannot be converted keeps its name and gets a cause, and the others still come", async () => {

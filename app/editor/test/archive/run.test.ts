@@ -56,7 +56,7 @@ test("a refused row and a refused picture are named, and the others still come",
     rows.map(({ failure }) => failure),
     ["Too long.", undefined, "The design that it belongs to was not imported."],
   );
-  assert.deepEqual(rows[1]!.outcome?.warnings, ["The picture a.png did not come along. Not a picture."]);
+  assert.deepEqual(rows[1]!.outcome?.warnings, ["The picture a.png was not imported. Not a picture."]);
 });
 
 test("an interrupted run goes on where it stopped, also if an answer was lost", async (context) => {
@@ -134,7 +134,7 @@ test("linked files follow their text, also a known one, and a stop among them do
   const importer = importerOf([row]);
   await assert.rejects(importer.run(quietWork(), ignore));
   await importer.run(quietWork(), ignore);
-  assert.deepEqual(row.outcome?.warnings, ["The linked file a.png did not come along. Not a picture."]);
+  assert.deepEqual(row.outcome?.warnings, ["The linked file a.png was not imported. Not a picture."]);
   await importerOf([rowOf("a", { action: "same", number: 1, attachments })]).run(quietWork(), ignore);
   assert.deepEqual(calls, ["import a", "attach a.png", "attach a.png", "attach a.png"]);
 });

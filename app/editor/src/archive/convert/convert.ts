@@ -107,7 +107,7 @@ async function readHtml(source: Entry): Promise<Page> {
   else if (isGoogleDoc(page)) cleanGoogleDoc(page);
   else if (page.headTitle && !page.body.querySelector("h1")) setTitle(page, page.headTitle);
   for (const object of all(page.body, "iframe, object, embed, video, audio, canvas, svg:not([aria-hidden])")) {
-    page.warnings.add("Its embedded drawings, videos or frames did not come along.");
+    page.warnings.add("Its embedded drawings, videos or frames were not imported.");
     object.remove();
   }
   if (isOffice) restoreCode(page.body);

@@ -37,10 +37,10 @@ const STYLES = [
 const LOSSES: [RegExp, string][] = [
   [/<w:commentReference\b/, COMMENTS_LOST],
   [/<w:(ins|del|moveFrom|moveTo)\s/, OMISSIONS.deletion],
-  [/<m:oMath\b/, "Its equations did not come along."],
-  [/<(c:chart|dgm:relIds|wps:wsp|wpg:wgp)\b/, "Its charts, shapes or SmartArt did not come along. Save them as pictures."],
-  [/<w:(object|altChunk)\b/, "Its embedded objects did not come along."],
-  [/<a:blip\s[^<>]*r:link=/, "A picture that is only linked did not come along."],
+  [/<m:oMath\b/, "Its equations were not imported."],
+  [/<(c:chart|dgm:relIds|wps:wsp|wpg:wgp)\b/, "Its charts, shapes or SmartArt were not imported. Save them as pictures."],
+  [/<w:(object|altChunk)\b/, "Its embedded objects were not imported."],
+  [/<a:blip\s[^<>]*r:link=/, "A picture that is only linked was not imported."],
 ];
 
 /** A node of mammoth's model of a document. */

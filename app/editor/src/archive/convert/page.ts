@@ -12,13 +12,13 @@ export interface Page {
   styles: string;
   /** The fields of the front matter. */
   fields: Map<string, string>;
-  /** What did not come along. */
+  /** What was not imported. */
   warnings: Set<string>;
   properties?: Properties;
 }
 
 /** The warning about a document's comments. */
-export const COMMENTS_LOST = "Its comments did not come along.";
+export const COMMENTS_LOST = "Its comments were not imported.";
 
 /** The warnings about what a document has but does not show. */
 export const OMISSIONS = {

@@ -15,7 +15,7 @@ const EXTENSIONS = new Map([
 /** The folder `<name>-pictures`. Its files are numbered in the order of the text, so a second run gives the same names. */
 export class PictureFolder {
   readonly entries: Entry[] = [];
-  /** What did not come along. */
+  /** What was not imported. */
   readonly warnings = new Set<string>();
   readonly #addresses = new Map<string, string>();
 
@@ -27,7 +27,7 @@ export class PictureFolder {
     const extension = EXTENSIONS.get(type.toLowerCase());
     if (!extension) {
       this.warnings.add(
-        `A picture of the type ${type.replace(/^image\/(x-)?/, "").toUpperCase()} did not come along. Save it as PNG or SVG.`,
+        `A picture of the type ${type.replace(/^image\/(x-)?/, "").toUpperCase()} was not imported. Save it as PNG or SVG.`,
       );
       return "";
     }
@@ -51,7 +51,7 @@ export class PictureFolder {
         picture.setAttribute("src", await this.add(type, bytes));
       } catch {
         picture.removeAttribute("src");
-        this.warnings.add("A damaged picture did not come along.");
+        this.warnings.add("A damaged picture was not imported.");
       }
     }
   }

@@ -11,7 +11,7 @@ export interface Entry {
   problem?: string;
   /** For a converted page: the path of the original. */
   origin?: string;
-  /** For a converted page: what did not come along. */
+  /** For a converted page: what was not imported. */
   warnings?: string[];
   properties?: Properties;
 }
