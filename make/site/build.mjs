@@ -10,6 +10,17 @@
 //   target/site.stamp                                                     changes with any of the above, so that the server embeds them again
 //
 // In a release every file has a brotli copy. Hashed names can be cached forever; the service worker and the offline page refer to them.
+//
+// A release binary embeds target/site, and a debug binary reads it from disk. The steps:
+//
+// 1. Cargo compiles `app` and, to save size, the standard library. That needs the unstable -Zbuild-std, so a new Rust version may break it.
+// 2. make/wasm-parts runs wasm-bindgen. For a release, it first moves what only `#[wasm_split]` functions reach into parts that load on
+//    demand. Other builds keep all code in one module, because the splitter takes minutes to compile. Their pages still load an empty file
+//    for each part, so that tests can delay or fail a part.
+// 3. esbuild bundles the editor and the styles.
+// 4. A release drops panic messages, is shrunk by binaryen and Brotli, and must stay within its budget (budget.mjs).
+//
+// Cargo locks a target folder, and this build runs beside the server's. So it has a folder of its own, and compiles the macros again.
 import fs from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'

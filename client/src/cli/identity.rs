@@ -2,6 +2,8 @@
 //!
 //! The server knows the names that a design's files have had, and git knows those of a file. Where they meet, the text must agree too,
 //! because many files are called `plan.md`. Where they do not, a design that has lost its file is still found by its text.
+//!
+//! A repository is known by its first commit, so that files of the same name in different repositories are told apart.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 

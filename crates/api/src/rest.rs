@@ -1,4 +1,6 @@
 //! An operation's place in the REST API. The server makes both the route and its OpenAPI description from it.
+//!
+//! REST has output types of its own, in the `answers` modules, so that the data of pages can change without breaking a client.
 
 use std::any::Any;
 

@@ -1,4 +1,8 @@
 //! The analysis of a model: blast radius, availability and findings.
+//!
+//! It derives what each component needs (`faults`), which of those needs count for each flow (`walk`), the availability of each flow
+//! (`availability`), and then the findings (`rules`). The crate does no I/O, so the editor can run it in a web worker. Tests compare its
+//! figures with an independent simulation and with worked cases, and record its errors on twenty real systems.
 
 use std::cmp::Reverse;
 

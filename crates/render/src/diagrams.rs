@@ -1,4 +1,16 @@
 //! A text's diagrams with their boxes, arrows and messages, each of which is a range of the text.
+//!
+//! The path of a diagram:
+//!
+//! 1. The crate `mermaid` scans the source for its parts. Their names and ranges are written into the attribute `data-parts`.
+//! 2. In the browser, Mermaid draws in a sandboxed frame (`mermaid-frame.ts`), which returns a picture and each part's position and words.
+//! 3. `reader/diagrams/` lays the parts over the picture, but only if both lists agree in every count, end, label and group. Ranges come
+//!    only from the server.
+//!
+//! A comparison always has both sources and their difference. If the changed parts explain the whole difference, `data-change` adds a third
+//! source, with the removed parts put back. The page shows that drawing only after all three sources have passed step 3.
+//!
+//! A thread stores the name of its part with its passage, so that its card can still name a box that was removed.
 
 use std::ops::Range;
 

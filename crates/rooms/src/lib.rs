@@ -1,4 +1,20 @@
 //! Live documents. Each is owned by a task called a room, which writes an edit to the log before acknowledging or broadcasting it.
+//!
+//! The path of a keystroke:
+//!
+//! 1. The editor draws the character, writes its Yjs update to IndexedDB, and sends the update to `/sync/{proposal}` as a numbered frame.
+//! 2. The socket checks size and rate. The room checks the sender's permission, and that the update is plain text and lacks no earlier
+//!    update. It then applies the update (`room/writing.rs`).
+//! 3. One committer appends the updates of all rooms to the log in one statement (`committer.rs`). A single keystroke is committed at once.
+//!    Under load, updates are batched.
+//! 4. The room sends the edit to the other peers, and tells the sender that it is saved (`room/committing.rs`). A peer that falls too far
+//!    behind is disconnected.
+//! 5. Later, compaction replaces rows of the log with a snapshot (`compact.rs`).
+//!
+//! The end of a writing session, a restore and a large deletion each save a checkpoint for the history.
+//!
+//! With several processes, each can have a room for the same document, and the log in PostgreSQL is the source of truth. The bus may lose,
+//! repeat or reorder messages, so a room also compares itself with the log once a second (`remote_changes.rs`).
 
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};

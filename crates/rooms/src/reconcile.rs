@@ -2,6 +2,11 @@
 //!
 //! Yjs interleaves concurrent edits character by character, which turns `60` and `10` into `6010`. So the other side's update is applied
 //! as it is, to keep the lineage that later updates build on, and a repair then changes the text to the merged one.
+//!
+//! A repair is an edit without an author. The room commits it together with the version's update and the conflicts. The repair leaves one
+//! deleted character as a marker. A device that syncs without the marker has missed the version, so its edits are applied to the previous
+//! state and merged in the same way. A browser takes in no version while it has unsaved edits, so that the marker always tells whether an
+//! edit was made before or after the version.
 
 use std::collections::HashMap;
 

@@ -5,6 +5,9 @@
 //!
 //! Edits of a live text go through its room instead, and the log checks role and state as it appends them. Bookkeeping such as rate limits
 //! needs no role, and no [`Writer`].
+//!
+//! The caller's membership stays locked until the commit. So a removal from the team either waits for a running write, or comes first and
+//! the write is refused.
 
 use bus::Hint;
 use db::Writer;

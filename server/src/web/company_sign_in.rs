@@ -1,6 +1,8 @@
 //! `/sign-in/with/{provider}` sends a browser to a provider, and `/sign-in/back/{provider}` takes it back.
 //!
 //! Both are links and not forms, because Chromium applies `form-action 'self'` to a form's redirect.
+//!
+//! The state of a sign-in is kept in a cookie, so that strangers cannot fill a table.
 
 use std::sync::Arc;
 

@@ -1,4 +1,10 @@
-/** Opens the text of a server-rendered page while the WebAssembly is still loading. The page later adopts the text and gets its events. */
+/**
+ * Opens the text of a server-rendered page while the WebAssembly is still loading. The page later adopts the text and gets its events.
+ *
+ * The server sends the passages with the text, so the reader and the margin can start this early. Until the page takes over, a click only
+ * opens its card. The page then takes over the open card and the selection, and replays no click on a card. A script that runs this early
+ * must add no node before the text, because hydration expects the server's nodes there.
+ */
 import type { EditorHandle, ReaderHandle, Status } from "./contract.ts";
 import type { OnEvent } from "./deferred.ts";
 

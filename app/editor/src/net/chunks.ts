@@ -1,4 +1,10 @@
-/** Loads lazy code over an unreliable network. Whatever the page shows by itself waits for its code; whatever a gesture asks for does not. */
+/**
+ * Loads lazy code over an unreliable network. Whatever the page shows by itself waits for its code; whatever a gesture asks for does not.
+ *
+ * Load all lazy code through this module. `whenLoaded` is for what a page shows by itself: it retries, and in the end advises a reload.
+ * `loadNow` is for a click or a key, and reports a failure at once. Older versions of Chromium remember a failed import until a reload
+ * (https://github.com/whatwg/html/issues/6768).
+ */
 import { announce } from "../ui/toast.ts";
 import { backoff } from "./backoff.ts";
 

@@ -1,4 +1,9 @@
-/** The fallback page shown while offline: the requested proposal if it is stored, otherwise the list of copies. */
+/**
+ * The fallback page shown while offline: the requested proposal if it is stored, otherwise the list of copies.
+ *
+ * The service worker serves it when the request for a page fails. It opens the last user's copies from IndexedDB in the normal editor. Idle
+ * pages store those copies, and send the offline changes of proposals that are not open.
+ */
 import { restoreTheme } from "../ui/color-scheme.ts";
 import { createEl, createIcon } from "../ui/dom.ts";
 import { isProposalPath } from "./urls.ts";

@@ -1,6 +1,8 @@
 /**
  * Sends the user's suggestions to the server and stores them on the device until then. It runs in every mode, so suggestions made earlier or offline are
  * still sent.
+ *
+ * Each suggestion becomes a thread. The browser makes the thread's id, so a repeated request creates no duplicate.
  */
 import { backoff } from "../net/backoff.ts";
 import type { LiveThread, Refusal, SuggestedEdit } from "../bridge/contract.ts";

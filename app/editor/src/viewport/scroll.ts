@@ -1,4 +1,17 @@
-/** The ways to scroll. The page moves only when somebody asks to see something, and a list never moves the page. */
+/**
+ * The ways to scroll. The page moves only when somebody asks to see something, and a list never moves the page.
+ *
+ * All scrolling and focusing goes through this folder, except that CodeMirror follows its own caret. `make check` refuses other calls, and
+ * `make prove ONLY=walks` tries random gestures. The rules:
+ *
+ * - Nothing moves unless the user asks, even when somebody else changes the text or the window changes its width.
+ * - A card shifts to fit the window, and the text stays where it is.
+ * - A link lands with its passage and card visible, also after pictures have loaded.
+ * - A reload, Back and Forward return to the same passage. Each tab stores one position for each URL. Back also closes the picture viewer.
+ * - An unfinished review opens where its reviewer stopped on that device, unless the link names a place or there is a newer revision.
+ * - A dialog starts in its first field, and gives the focus back when it closes.
+ * - Single-key shortcuts are off in a field, a menu or a dialog.
+ */
 import { hold, releaseHold } from "./pin.ts";
 import { type Band, readingBand } from "./screen.ts";
 

@@ -1,6 +1,9 @@
 //! An element that stays the server's plain HTML until somebody uses the element or its state changes.
 //!
 //! It is then hydrated in place, with the state that the server rendered. So the view must choose its elements by that state alone.
+//!
+//! The server's cards and the outline's rows rest in this way, until the pointer, the focus or a click reaches them. Whatever decides the
+//! elements of a closed card must be in `CardState`, and scripts must not add or remove the nodes of a resting element.
 
 use std::cell::RefCell;
 use std::rc::Rc;

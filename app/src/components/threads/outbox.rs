@@ -1,4 +1,8 @@
 //! Shows a comment, an answer or a resolution at once, and keeps it until the server has it.
+//!
+//! The browser chooses a comment's id and sends the same id with every attempt, so the server recognises a repeat and changes nothing. If
+//! the writer has changed the words between two attempts, an edit follows. A failed comment leaves the outbox once the server's list of
+//! threads has its id.
 
 mod act;
 mod failures;

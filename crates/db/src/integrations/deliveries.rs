@@ -1,4 +1,7 @@
 //! What is to be sent to each connection, and the log of what was.
+//!
+//! A trigger inserts the deliveries in the statement that numbers their event, so a crash cannot separate the two. A row holds no text.
+//! Each attempt composes its message again, so restricting a design or erasing a person also changes the messages that are still waiting.
 
 use model::ids::{ConnectionId, DeliveryId};
 use model::integration::{Delivery, DeliveryState};

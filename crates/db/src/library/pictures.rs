@@ -1,4 +1,7 @@
 //! A team's pictures. The bytes are stored in the row or in an object store.
+//!
+//! Triggers record in `picture_holders` which designs hold a picture, so that no way of writing can skip the record. A draft comment holds
+//! none, because a holder shows its pictures to all of its readers. A draft's picture stays `is_unsent` until the comment is published.
 
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::picture::{PictureFormat, PictureMap, PictureName};

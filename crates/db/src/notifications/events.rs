@@ -1,4 +1,8 @@
 //! The outbox. Triggers write its events, and each gets its position in its team's feed after it is committed.
+//!
+//! An event is written in the transaction of its change. The feed's next reader, or else a background task, numbers the committed events
+//! under a lock. A late commit therefore gets a late position, and writers never wait for each other. After a restore, positions continue
+//! from the clock's milliseconds.
 
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use serde_json::Value;

@@ -1,4 +1,6 @@
 //! Steps that someone has begun and must finish soon.
+//!
+//! Mailed codes and passkey requests are stored as rows, so that any process can continue them.
 
 use serde_json::Value;
 use sqlx::PgExecutor;

@@ -1,5 +1,7 @@
 //! The people who have a proposal's page open. Their connections carry presence only and are kept apart from the peers, so that no text
 //! reaches them and their number costs a writer nothing.
+//!
+//! The more readers there are, the less often they are updated: see `min_audience_gap` and `gap_per_reader` in `limits.rs`.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,16 @@
-//! Ranked search, and the earlier decisions that resemble a proposal. `docs/internals.md` describes the method.
+//! Ranked search, and the earlier decisions that resemble a proposal.
+//!
+//! The table `search_postings` says how often each stem is in each design, comment and review summary. A design counts as its title (five
+//! times), its accepted text, the other lines of its unmerged proposals, and its decisions. Triggers queue what changes. A background task
+//! indexes the queue and every design without an entry, so an upgrade or a restore needs no extra step.
+//!
+//! 1. All frequencies, limits and corrections come only from the designs that the caller can read (`shelf`).
+//! 2. A search first indexes a few of the designs that are still queued (`catch_up`).
+//! 3. It drops question words, stems the rest with Snowball's English stemmer, and ranks by BM25 (`score`). Every word also matches as a
+//!    prefix, at half its weight, which helps with unfinished words and other languages.
+//! 4. A hash of each posting's neighbours rules out most designs that lack a phrase. The texts of the others are then read (`reading`).
+//!
+//! `docs/performance.md` says how often the right design is found.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,7 @@
 //! The search for every word, which `?search=` promises: finds designs, each with the places that have the words.
+//!
+//! All words must be in one place, so the indexer of ranked search also writes `search_sections`, from the newest open proposal or else the
+//! accepted text. Triggers keep the words of titles, comments and decisions.
 
 use db::search::{RankedDesign, SearchQuery, SearchTier};
 use model::account::Caller;

@@ -1,4 +1,6 @@
 //! What a guest can do with a link: read one revision and, with a named link, ask questions and answer once.
+//!
+//! A guest gets plain HTML and no session.
 
 use db::context::ProposalContext;
 use db::inbox::Notification;

@@ -2,6 +2,9 @@
 //!
 //! It locks the design (which blocks reviews and threads), the document (which blocks edits) and the proposal, and then evaluates the gate.
 //! It writes the version, the decision, the new states and the job that applies the version to the design's other proposals.
+//!
+//! The new version is the previous version plus one Yjs update. The job hands that update to the room of each other open proposal, which
+//! merges the three texts with `render::merge` and commits the result as `reconcile.rs` in `rooms` describes.
 
 use api::proposals::MergeProposal;
 use async_trait::async_trait;

@@ -1,4 +1,7 @@
 //! Renders and compares texts, with a cache, and exports them as bytes.
+//!
+//! Each text and comparison is rendered once, however many people open it. A whole team shares the cached HTML, so it must contain nothing
+//! of another design that is restricted.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;

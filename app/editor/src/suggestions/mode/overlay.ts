@@ -2,6 +2,8 @@
  * The user's suggestions as an overlay: the shared text, the changes from it to the view, and those changes grouped into drafts. Nothing here modifies
  * the shared text. CodeMirror's change sets are an operational transform and the shared text has one total order, so the overlay stays correct under any
  * remote change.
+ *
+ * An overlay costs less than a second Yjs document.
  */
 import { ChangeSet, type Text } from "@codemirror/state";
 

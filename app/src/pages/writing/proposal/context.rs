@@ -1,4 +1,6 @@
 //! The state that the parts of a proposal's page share.
+//!
+//! The form for a verdict takes its revision from `on_screen`, so that it cannot name a revision that is still loading.
 
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
 use leptos::html::Div;

@@ -1,4 +1,10 @@
 //! The route of a design and its proposals. Until the first merge the design's address shows its first proposal, and then its accepted text.
+//!
+//! The address says what is shown. All parts of the page share one context (`context.rs`), which hints refresh in place, so the editor
+//! stays mounted. When the shown text changes, the server carries the reader's position into the next text and places the threads there.
+//!
+//! Hydration cannot wait for a chunk of WebAssembly. So a page for reading names its chunks in `data-chunks`, and they load first. In the
+//! editor they load after hydration, so that typing does not wait for them.
 
 use api::accounts::GetMe;
 use api::archives::FindNamedDesign;

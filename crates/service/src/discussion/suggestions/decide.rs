@@ -1,4 +1,7 @@
 //! Accepts and rejects suggestions. Accepting is one edit by the person who accepts, and needs the words of every passage to be unchanged.
+//!
+//! A request to accept names the edition of the suggestion that the person saw, and applies only if that edition is still current. The room
+//! commits the edit and the acceptance together.
 
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, RejectSuggestion};
 use async_trait::async_trait;

@@ -1,4 +1,7 @@
 //! Finds the decided designs that resemble a proposal, by the cosine between its start and their whole texts.
+//!
+//! Pages show the result as "Decided before". The start is the draft's title and first 300 words, without headings and the sentences of
+//! templates. A stem weighs `(1 + ln count) * idf` in the draft, and `1 + ln count` in a design. `min_score` is the lowest score shown.
 
 use std::collections::{HashMap, HashSet};
 
@@ -113,7 +116,7 @@ impl Service {
 }
 
 /// Below this, a design is more likely unrelated. The more designs there are, the more alike one is by chance: the figures are for teams
-/// of up to 40 designs and of 640; see `docs/internals.md`.
+/// of up to 40 designs and of 640.
 fn min_score(designs: usize) -> f64 {
     (0.09 + 0.0075 * (float(designs.max(1)) / 40.0).log2()).clamp(0.09, 0.12)
 }

@@ -1,4 +1,6 @@
 //! Plays the sample's scripts through the real use cases, so that its hashes, gates and records are genuine.
+//!
+//! The scripts run with the clock set back and send no e-mail. The audit record and the security events keep the real time.
 
 use std::collections::HashMap;
 
