@@ -21,10 +21,9 @@ build() {
     bash make/release.sh
     check_glibc target/release/quorum
 
-    rm -rf "$out" && mkdir -p "$files" "$out/$name"
+    rm -rf "$out" && mkdir -p "$files"
     say "packing the binary and the Debian package"
-    cp target/release/quorum LICENSE-* CHANGELOG.md "$out/$name"
-    tar -C "$out" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -czf "$files/$name.tar.gz" "$name"
+    build_archive target/release/quorum "$files/$name.tar.gz"
     build_deb target/release/quorum "$architecture" "$version" "$files/quorum_${version}_$architecture.deb"
 }
 

@@ -30,6 +30,16 @@ check_glibc() {
         fail "$1 needs $newest, but must run with $oldest_glibc. Build it on Debian 12, without: $(awk -v it="$newest" 'index($0, it) { print $NF }' <<<"$symbols" | xargs)"
 }
 
+# Packs the binary with the services, settings and proxies' files that installing it by hand needs: build_archive BINARY FILE
+build_archive() (
+    tree=$(mktemp -d) name=$(basename "$2" .tar.gz)
+    trap 'rm -rf "$tree"' EXIT
+    install -D -m 755 "$1" "$tree/$name/quorum"
+    install -m 644 -t "$tree/$name" LICENSE-* CHANGELOG.md
+    install -D -m 644 -t "$tree/$name/deploy" deploy/{quorum.service,quorum-backup.{service,timer},debian/quorum.env,Caddyfile,nginx.conf,traefik.yaml}
+    tar -C "$tree" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -czf "$2" "$name"
+)
+
 # Builds the Debian package: build_deb BINARY ARCHITECTURE VERSION FILE [COMPRESSION]
 build_deb() (
     tree=$(mktemp -d)
@@ -40,7 +50,7 @@ build_deb() (
     install -D -m 644 deploy/debian/sysusers.conf "$tree/usr/lib/sysusers.d/quorum.conf"
     install -D -m 644 -t "$tree/usr/share/quorum" deploy/debian/quorum.env
     install -D -m 644 -t "$tree/usr/share/quorum/proxies" deploy/{Caddyfile,nginx.conf,traefik.yaml}
-    install -D -m 644 -t "$tree/usr/share/doc/quorum" docs/operations.md
+    install -D -m 644 -t "$tree/usr/share/doc/quorum" docs/*.md CHANGELOG.md
     cat LICENSE-MIT LICENSE-APACHE >"$tree/usr/share/doc/quorum/copyright"
     install -D -m 755 -t "$tree/DEBIAN" deploy/debian/{postinst,prerm,postrm}
     install -m 644 -t "$tree/DEBIAN" deploy/debian/triggers

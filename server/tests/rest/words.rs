@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 use crate::common::{Server, ServerOptions};
 use crate::rest::fixture::World;
 
-/// The starts of words that pages have replaced. `docs/rules.md` says with what.
+/// The starts of words that pages have replaced. `docs/using.md` says with what.
 const REPLACED: [&str; 15] = [
     "thread",
     "discussion",
