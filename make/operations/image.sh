@@ -28,7 +28,7 @@ restricted=(--pull never --network host --read-only --read-only-tmpfs=false --ca
     --volume "$here/db_password:/run/secrets/db_password:ro" --env DATABASE_PASSWORD_FILE=/run/secrets/db_password)
 
 serves() {
-    podman run --detach --name quorum "${restricted[@]}" "${site_mounts[@]}" --env DATABASE_URL="$server" "$image"
+    run_container --detach --name quorum "${restricted[@]}" "${site_mounts[@]}" --env DATABASE_URL="$server" "$image"
     eventually curl --fail http://127.0.0.1:3000/readyz
     serves_page http://127.0.0.1:3000 /set-up 'name="code"' curl
     podman exec quorum /usr/bin/quorum ready
@@ -44,7 +44,7 @@ check "it serves the first page read-only, as user 65532, without capabilities" 
 comes_back() {
     podman exec --interactive quorum quorum account create --email ada@example.org --name Ada --password-file - <<<'four unrelated words here'
     podman exec quorum quorum backup - >"$here/backup"
-    podman run --rm --interactive "${restricted[@]}" --env DATABASE_URL="${server%/*}/restored" "$image" restore - <"$here/backup"
+    run_container --rm --interactive "${restricted[@]}" --env DATABASE_URL="${server%/*}/restored" "$image" restore - <"$here/backup"
     equal "$(psql --no-psqlrc "${DATABASE_URL%/*}/restored" -Atc 'select email from accounts')" ada@example.org
 }
 check "a backup goes out through standard output and comes back through standard input" comes_back

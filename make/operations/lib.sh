@@ -86,6 +86,9 @@ serves_page() {
 # crun refuses machines that mix both versions of cgroups.
 podman() { command podman --runtime runc --cgroup-manager cgroupfs --events-backend none "$@"; }
 
+# podman's default limits can be above what this machine allows.
+run_container() { podman run --ulimit "nofile=$(ulimit -Hn)" --ulimit nproc=8192 "$@"; }
+
 # Sets $site_mounts, which give a container the built site of a debug binary and nothing else of its checkout.
 mount_site() {
     site_mounts=() site_paths=''

@@ -13,7 +13,7 @@ build_deb "$quorum" "$architecture" "$version" "$here/files/first.deb" none
 build_deb "$quorum" "$architecture" "$version+next" "$here/files/next.deb" none
 mount_site
 # systemd needs these capabilities to build the service's sandbox. The overlay leaves the cached Debian as it is.
-podman run --detach --name debian --systemd always --network none --cap-add SYS_ADMIN,SYS_PTRACE --security-opt apparmor=unconfined \
+run_container --detach --name debian --systemd always --network none --cap-add SYS_ADMIN,SYS_PTRACE --security-opt apparmor=unconfined \
     --volume "$here/files:/files:ro" "${site_mounts[@]}" --rootfs "$(realpath target/operations/debian):O" /sbin/init >/dev/null
 eventually inside systemctl is-active multi-user.target
 if [ -n "$site_paths" ]; then
