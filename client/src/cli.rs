@@ -191,7 +191,7 @@ pub async fn run(command: Command, definition: fn() -> clap::Command) -> ExitCod
         Command::Import(remote) => remote.run(archives::import::run).await,
         Command::Export(remote) => remote.run(archives::export::run).await,
         Command::Sync(remote) => remote.run(archives::sync::run).await,
-        Command::Gate(gate) => Exit::of_check(gate.ask_server().await),
+        Command::Gate(gate) => gate.exit(gate.ask_server().await),
         Command::Model(command) => Exit::of_check(model::run(command)),
         Command::Mcp(connection) => Exit::of_action(serve_tools(&connection).await),
         Command::Skill => Exit::of_action(print(include_str!("cli/skill.md"))),

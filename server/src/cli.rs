@@ -154,7 +154,7 @@ pub async fn run(cli: Cli, site: fn() -> Site) -> ExitCode {
         Command::Token(command) => token::run(&cli.database, command).await.map(done),
         Command::Audit(command) => audit::run(&cli.database, command).await,
         Command::Client(ClientCommand::Gate(gate)) if !gate.names_a_server() && cli.database.database_url.is_some() => {
-            gate::run(&cli.database, &gate).await
+            return gate::run(&cli.database, &gate).await.into();
         }
         Command::Client(command) => return Box::pin(client::cli::run(command, Cli::command)).await,
     };

@@ -7,6 +7,7 @@ use model::pull_request::CodeGate;
 use serde_json::{Value, json};
 
 use super::connection::Connection;
+use super::output::{Exit, finish};
 use crate::api::answers::{DesignGate, WithJson};
 use crate::api::unexpected;
 use crate::io::{print, printable};
@@ -65,6 +66,14 @@ impl Gate {
             api.get::<Value>(&place.path()).await?;
         }
         self.print(json!(api.design_gate(&place, name.part).await?))
+    }
+
+    /// Returns the exit code. With `--json`, a failure is also printed as JSON, like that of every other command.
+    pub fn exit(&self, passed: Result<bool>) -> Exit {
+        if let (true, Err(error)) = (self.json, &passed) {
+            finish(true, Err(error.clone()));
+        }
+        Exit::of_check(passed)
     }
 
     /// Prints the REST API's answer, and returns whether it passes.

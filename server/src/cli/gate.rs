@@ -1,16 +1,29 @@
 //! `quorum gate` beside the server, where it asks the database and needs no token.
 
 use api::designs::answers::DesignGate;
+use client::cli::Exit;
 use client::cli::gate::Gate;
 use client::name::{DesignName, Part};
 use serde_json::json;
 use service::Links;
 
-use super::{CliError, database};
+use super::{CliError, database, source_lines};
 use crate::config::{ConfigError, DatabaseConfig};
 
+pub async fn run(settings: &DatabaseConfig, gate: &Gate) -> Exit {
+    gate.exit(ask_database(settings, gate).await.map_err(|error| {
+        let code = match &error {
+            CliError::Client(error) => &error.code,
+            CliError::App(error) if error.status() == 404 => "not-found",
+            CliError::Config(_) => "usage",
+            _ => "internal",
+        };
+        client::Error::new(code, source_lines::remove(&error.to_string()))
+    }))
+}
+
 /// Returns false if the code has to wait.
-pub async fn run(settings: &DatabaseConfig, gate: &Gate) -> Result<bool, CliError> {
+async fn ask_database(settings: &DatabaseConfig, gate: &Gate) -> Result<bool, CliError> {
     if let Some((team, texts)) = gate.pull_request()? {
         let texts = serde_json::from_value(texts).map_err(|error| ConfigError(format!("The pull request cannot be read: {error}.")))?;
         let service = database::service(settings, Links::default()).await?;

@@ -290,6 +290,10 @@ async fn a_pipeline_waits_until_a_design_is_approved_and_current(db: PgPool) {
         assert_eq!(code_and_stdout(&output), (Some(2), String::new()), "{design}");
         assert!(!output.stderr.is_empty(), "{design}");
     }
+    for output in [ask("payments/D-7", &token, &["--json"]).await, run(&db, &["gate", "payments/D-7", "--json"]).await] {
+        let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
+        assert_eq!((output.status.code(), &json["error"]["code"]), (Some(2), &"not-found".into()));
+    }
 }
 
 #[testkit::test(slow)]
