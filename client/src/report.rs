@@ -111,7 +111,7 @@ pub fn missing(gate: &Gate) -> String {
 pub fn design_gate(name: &Name, gate: &DesignGate) -> String {
     let (DesignGate { title, passes, why, proposals, .. }, state) = (gate, gate.state());
     let (word, design) = (if *passes { "Go on" } else { "Wait" }, Name { part: None, ..name.clone() });
-    let open = proposals.iter().map(|open| format!("  P-{} “{}” would change it. {}", open.number, open.title, missing(&open.gate)));
+    let open = proposals.iter().map(|open| format!("  P-{} “{}” is open. {}", open.number, open.title, missing(&open.gate)));
     [format!("{word}: {design} “{title}” is {state}. {why}")].into_iter().chain(open).collect::<Vec<_>>().join("\n")
 }
 
@@ -164,7 +164,7 @@ mod tests {
         });
         assert_eq!(
             design_gate(&"payments/D-12".parse().unwrap(), &from_value(gate).unwrap()),
-            "Go on: payments/D-12 “Ledger” is accepted. Version 2 is accepted and current.\n  P-3 “Faster” would change it. One approval is missing."
+            "Go on: payments/D-12 “Ledger” is accepted. Version 2 is accepted and current.\n  P-3 “Faster” is open. One approval is missing."
         );
     }
 

@@ -40,7 +40,7 @@ await step('the test tells a wrong token and one without the permission from a r
   await replaceToken(await createToken('read:issue'))
   assert.match((await test(connection)).outcome, /lacks a permission/)
   await replaceToken(await createToken('write:repository'))
-  assert.match((await test(connection)).outcome, /^It accepts the token/)
+  assert.match((await test(connection)).outcome, /^The code host accepts the token/)
 })
 
 await step('a pull request that names a proposal is held, also after a push', async () => {

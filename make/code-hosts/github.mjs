@@ -52,7 +52,9 @@ async function send(name, event) {
   await ines.request(`/hooks/${connection.id}`, { method: 'POST', headers, body })
 }
 
-await step('the test is a request that GitHub has', async () => assert.match((await test(connection)).outcome, /^It accepts the token/))
+await step('the test is a request that GitHub has', async () =>
+  assert.match((await test(connection)).outcome, /^The code host accepts the token/),
+)
 
 await step('so are a red and a green status', async () => {
   const proposal = await propose()

@@ -168,7 +168,9 @@ impl DatabaseConfig {
     pub fn url(&self) -> Result<&str, ConfigError> {
         self.database_url.as_deref().ok_or_else(|| {
             ConfigError(
-                "No database is configured. Set DATABASE_URL or --database-url to postgres://user:password@host:port/database.".into(),
+                "No database is configured. Set DATABASE_URL or --database-url to postgres://user:password@host:port/database, or name the \
+                 server's settings file with --settings."
+                    .into(),
             )
         })
     }

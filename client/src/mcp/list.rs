@@ -28,7 +28,7 @@ fn recalling() -> Vec<Tool> {
         ),
         tool(
             "decision",
-            "Read a design's current decision, risks, follow-ups and amendments. Name a version to read the reviews behind its merge.",
+            "Read a design's current decision, risks, follow-ups and amendments. Pass a version, such as D-12@v3, to see its reviews too.",
             json!({ "name": name }),
             &["name"],
         ),
@@ -44,7 +44,7 @@ fn recalling() -> Vec<Tool> {
         tool("related", "List up to five decided designs similar to this one, with their decisions.", json!({ "name": name }), &["name"]),
         tool(
             "why",
-            "Show the history of accepted passages. For a proposal, show the passages that it changes and competing proposals.",
+            "Show the history of accepted passages. For a proposal, show the history of the passages that it changes, and other proposals that change them.",
             json!({ "name": name, "quote": text("Only passages that contain these words") }),
             &["name"],
         ),
@@ -80,8 +80,8 @@ fn reading() -> Vec<Tool> {
         ),
         tool(
             "turn",
-            "Say whether a proposal needs you, with its reviews and the points to answer. Without a proposal, list all your work.",
-            json!({ "proposal": proposal, "wait": wait, "until_merged": flag("Wait for the merge instead") }),
+            "Check whether it is your turn, and get the reviews and points. Set `wait` to wait for it. Without a proposal, list all your work.",
+            json!({ "proposal": proposal, "wait": wait, "until_merged": flag("Wait for the merge, not for your turn") }),
             &[],
         ),
         tool(
@@ -114,7 +114,7 @@ fn drafting() -> Vec<Tool> {
     let point = json!({ "type": "object", "properties": { "quote": string, "body": string, "kind": string, "replacement": string } });
     let create = tool(
         "create",
-        "Create a design from Markdown or a template. With `design`, open a proposal to change its accepted text instead, then use `edit`.",
+        "Create a design from Markdown or a template. To change an accepted design, pass `design` to open a proposal, then use `edit`.",
         json!({
             "markdown": text("A new design's text"), "title": text("Default: the first heading"),
             "template": text("Supplies the checklist, and the text if `markdown` is omitted"),
@@ -145,7 +145,7 @@ fn drafting() -> Vec<Tool> {
          it.",
         json!({
             "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do"] },
-            "accept": { "type": "integer", "description": "Apply this edition of the thread's suggestion" },
+            "accept": { "type": "integer", "description": "To accept the suggestion, give the edition number that `points` shows" },
         }),
         &["thread"],
     );

@@ -84,7 +84,7 @@ fn without_number<'a>(title: &'a str, number: Option<i32>, name: Option<&str>, s
 /// Only a person can tell whether such a number is the title's subject, or was copied from another file.
 pub fn warn_of_other_number(title: &str, own: i32) -> Option<String> {
     let (found, _) = names::in_title(title).filter(|(found, is_marked)| *is_marked && found.is_evident && found.number != own)?;
-    Some(format!("Its title keeps the number {}, because the file's own is {own}.", found.number))
+    Some(format!("The heading has the number {}, but the file has {own}. The heading's number stays in the title.", found.number))
 }
 
 /// Returns a warning if a stored title lacks the digits or signs that its file's title starts with.

@@ -78,16 +78,17 @@ fn steps(kind: ConnectionKind) -> &'static str {
 pub(super) fn secret_steps(kind: ConnectionKind) -> &'static str {
     match kind {
         ConnectionKind::Github => {
-            "In the repository or its organisation, open Settings → Webhooks. The webhook needs this address, this secret \
+            "In the repository or its organisation, open Settings → Webhooks. Add a webhook with this URL, this secret \
              and the events “Pull requests” and “Merge groups”."
         }
         ConnectionKind::Gitea => {
-            "In the repository or its organisation, open Settings → Webhooks. The webhook needs this address, this secret \
-             and the events of pull requests, including new commits. If the address is private, ALLOWED_HOST_LIST must name its host."
+            "In the repository or its organisation, open Settings → Webhooks. Add a webhook with this URL and this secret. \
+             Under Custom Events, tick “Pull Request” and “Pull Request Synchronized”. If Quorum is on a private network, add its host \
+             to ALLOWED_HOST_LIST in app.ini."
         }
         ConnectionKind::Gitlab => {
-            "In the project, open Settings → Webhooks. The webhook needs this address, this secret as its secret token, \
-             and merge request and pipeline events. If the address is private, GitLab’s administrator must allow it under \
+            "In the project, open Settings → Webhooks. Add a webhook with this URL, this secret as its secret token, \
+             and merge request and pipeline events. If Quorum is on a private network, GitLab’s administrator must allow it under \
              Admin → Settings → Network → Outbound requests."
         }
         _ => "Give this secret to your receiver. Any Standard Webhooks library can check Quorum’s signature with it.",

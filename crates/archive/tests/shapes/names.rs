@@ -31,7 +31,7 @@ fn digits_that_are_not_the_files_own_number_stay_in_the_title() {
 fn a_label_with_another_number_is_kept_and_named() {
     let found = rows(&[("0033-x.md", "# 3. Queue\n")]).remove(0);
     assert_eq!(found.title, "3. Queue");
-    assert_eq!(found.warnings, ["Its title keeps the number 3, because the file's own is 33."]);
+    assert_eq!(found.warnings, ["The heading has the number 3, but the file has 33. The heading's number stays in the title."]);
 }
 
 #[test]

@@ -13,7 +13,7 @@ pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) ->
     let newest = facts.newest_revision().unwrap_or_default();
     match name {
         RequirementName::InReview => "Nobody can approve a draft.".into(),
-        RequirementName::AuthorsKnown => "Until then, any approval might be an author’s.".into(),
+        RequirementName::AuthorsKnown => "Authors cannot approve, so Quorum must know who they are.".into(),
         RequirementName::BaseCurrent if facts.base < facts.version => {
             format!("Quorum is adding amendment v{} to this proposal.", facts.version)
         }

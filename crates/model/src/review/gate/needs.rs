@@ -126,7 +126,7 @@ fn other_approvals(facts: &GateFacts, named: &[Approver<'_>]) -> Option<String> 
 fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: bool) -> String {
     let counted = |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
     match name {
-        RequirementName::AuthorsKnown => "Its authors, named by an admin".into(),
+        RequirementName::AuthorsKnown => "An admin to name the authors".into(),
         RequirementName::BaseCurrent if facts.base < facts.version => "The newest accepted text".into(),
         RequirementName::BaseCurrent | RequirementName::ConflictsResolved => match facts.conflicts.open {
             0 if is_author => "Send a new revision".into(),

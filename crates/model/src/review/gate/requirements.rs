@@ -71,7 +71,7 @@ fn describe_outsiders(names: &[String]) -> String {
         return "Its text came from a file whose authors are not known.".into();
     }
     let listed = join_with_others(names.iter().take(5).cloned().collect(), names.len().saturating_sub(5));
-    format!("Its text came from a file, and no member has a confirmed address that matches {listed}.")
+    format!("Its text came from a file by {listed}, who matched no member’s confirmed e-mail address at that time.")
 }
 
 /// Returns the unmet requirement while a conflict is open, and after that until a new revision is sent.

@@ -61,9 +61,9 @@ impl Service {
         let found = json_of(&answer)[field].clone();
         let lacks_scope = kind == Gitlab && found.as_array().is_some_and(|scopes| !scopes.contains(&json!("api")));
         Ok(self.read_refusal(kind, &answer).unwrap_or_else(|| match answer.status().as_u16() {
-            200 if !found.is_null() && !lacks_scope => {
-                Outcome::Delivered(format!("It accepts the token. Open a pull request to try the webhook, then require the status {name}."))
-            }
+            200 if !found.is_null() && !lacks_scope => Outcome::Delivered(format!(
+                "The code host accepts the token. Add the webhook there, open a pull request to try it, then require the status {name}."
+            )),
             code if code == 403 || lacks_scope => Outcome::failed(format!("The token lacks a permission. {}", needs(kind))),
             200..300 | 404 => Outcome::failed(not_the_api(kind)),
             _ => self.judge(&answer),
