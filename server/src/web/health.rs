@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use axum::Router;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use axum::{Extension, Router};
 use futures::SinkExt;
 use http::header::ORIGIN;
 use http::{HeaderMap, StatusCode};
@@ -13,6 +13,7 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 
 use super::state::AppState;
+use super::trace::Probe;
 use super::upgrade::Upgrade;
 
 /// The text of `/readyz`, by which `quorum ready` and `quorum check` tell Quorum from other servers.
@@ -27,7 +28,10 @@ const DATABASE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// `/healthz` says that the process is alive. `/readyz` fails during shutdown and while the database does not respond.
 pub fn routes() -> Router<AppState> {
-    Router::new().route("/healthz", get(|| async { "live" })).route("/readyz", get(ready)).route(SOCKET_PATH, get(socket))
+    Router::new()
+        .route("/healthz", get(|| async { (Extension(Probe), "live") }))
+        .route("/readyz", get(|state: State<AppState>| async { (Extension(Probe), ready(state).await) }))
+        .route(SOCKET_PATH, get(socket))
 }
 
 async fn ready(State(state): State<AppState>) -> (StatusCode, &'static str) {

@@ -7,7 +7,7 @@ use axum::response::Response;
 use http::HeaderValue;
 use platform::clock::fresh_id;
 use tower_http::request_id::{MakeRequestId, RequestId};
-use tracing::{Span, info, info_span};
+use tracing::{Span, debug, info, info_span};
 
 /// Generates an id for every request. An id sent by the client is not trusted.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +26,15 @@ pub fn span(request: &Request) -> Span {
     info_span!("request", id, method = %request.method(), route)
 }
 
+/// Marks the response to a health probe. Proxies probe every few seconds, so successful probes would bury the rest of the log.
+#[derive(Clone, Copy, Debug)]
+pub struct Probe;
+
 pub fn log_response(response: &Response, took: Duration, _: &Span) {
-    info!(status = response.status().as_u16(), microseconds = took.as_micros(), "answered");
+    let (status, microseconds) = (response.status().as_u16(), took.as_micros());
+    if response.status().is_success() && response.extensions().get::<Probe>().is_some() {
+        debug!(status, microseconds, "answered");
+    } else {
+        info!(status, microseconds, "answered");
+    }
 }
