@@ -152,9 +152,9 @@ pub struct Restore {
 }
 
 impl Restore {
-    pub const ADVICE: &str = "Access is as it was at the backup. Repeat what was changed after it: restrictions and their readers, revoked \
-        guest links, suspensions, members, roles, groups, invitations, passwords and tokens. The earlier server's log lists them, in the \
-        security lines with repeat=true.";
+    pub const ADVICE: &str = "Changes of access since the backup are undone. Repeat them: restrictions and their readers, revoked \
+        guest links, suspensions, members, roles, groups, invitations, passwords and tokens. To list them, search the log from before the \
+        restore for repeat=true.";
 }
 
 /// The pictures that were last found missing or damaged.
