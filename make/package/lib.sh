@@ -36,7 +36,8 @@ build_archive() (
     trap 'rm -rf "$tree"' EXIT
     install -D -m 755 "$1" "$tree/$name/quorum"
     install -m 644 -t "$tree/$name" LICENSE-* CHANGELOG.md
-    install -D -m 644 -t "$tree/$name/deploy" deploy/{quorum.service,quorum-backup.{service,timer},debian/quorum.env,Caddyfile,nginx.conf,traefik.yaml}
+    install -D -m 644 -t "$tree/$name/deploy" deploy/{quorum.service,quorum-backup.{service,timer},Caddyfile,nginx.conf,traefik.yaml}
+    install -D -m 644 -t "$tree/$name/deploy/debian" deploy/debian/quorum.env
     tar -C "$tree" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -czf "$2" "$name"
 )
 
