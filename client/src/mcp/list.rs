@@ -44,7 +44,7 @@ fn recalling() -> Vec<Tool> {
         tool("related", "List up to five decided designs similar to this one, with their decisions.", json!({ "name": name }), &["name"]),
         tool(
             "why",
-            "Show the history of accepted passages. For a proposal, show the history of the passages that it changes, and other proposals that change them.",
+            "Explain why a passage says what it does. For a proposal, explain the passages that it changes, and list other proposals that change them.",
             json!({ "name": name, "quote": text("Only passages that contain these words") }),
             &["name"],
         ),
@@ -80,7 +80,7 @@ fn reading() -> Vec<Tool> {
         ),
         tool(
             "turn",
-            "Check whether it is your turn, and get the reviews and points. Set `wait` to wait for it. Without a proposal, list all your work.",
+            "Check whether it is your turn, and get the reviews and points. Set `wait` to wait for your turn. Without a proposal, list all your work.",
             json!({ "proposal": proposal, "wait": wait, "until_merged": flag("Wait for the merge, not for your turn") }),
             &[],
         ),
@@ -114,11 +114,11 @@ fn drafting() -> Vec<Tool> {
     let point = json!({ "type": "object", "properties": { "quote": string, "body": string, "kind": string, "replacement": string } });
     let create = tool(
         "create",
-        "Create a design from Markdown or a template. To change an accepted design, pass `design` to open a proposal, then use `edit`.",
+        "Create a design, or a proposal to change an accepted design. For a proposal, pass `design` and `why`, then call `edit`.",
         json!({
             "markdown": text("A new design's text"), "title": text("Default: the first heading"),
             "template": text("Supplies the checklist, and the text if `markdown` is omitted"),
-            "checklist": text("Replaces the template's checklist"),
+            "checklist": text("The name of a checklist from `templates`"),
             "restricted": flag("Hide a new design from the team"), "design": text("D-12"), "why": text("The reason for the change"),
         }),
         &[],
@@ -141,8 +141,8 @@ fn drafting() -> Vec<Tool> {
     );
     let answer = tool(
         "answer",
-        "Reply in a thread, answer its point with an outcome, or accept its suggestion. The thread stays open for the person who raised \
-         it.",
+        "Reply to a point (a thread). Set `outcome` to mark it done or declined, or `accept` to apply its suggestion. Whoever raised the \
+         point resolves it.",
         json!({
             "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do"] },
             "accept": { "type": "integer", "description": "To accept the suggestion, give the edition number that `points` shows" },

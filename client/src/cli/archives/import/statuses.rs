@@ -62,13 +62,12 @@ pub fn ask(rows: &mut [Row], input: impl BufRead) {
         let files = model::sentence::join_with_others(vec![path.clone()], group.len() - 1);
         eprintln!("{}", printable(&format!("{files}\n  {}", guess.as_deref().unwrap_or_default())));
         loop {
-            eprint!("  Which state is “{}”? [{}] ", printable(status_word), state_name(*state));
+            eprint!("  {STATES}\n  Which state should files with the status “{}” get? [{}] ", printable(status_word), state_name(*state));
             let Some(line) = lines.next().filter(|line| !line.trim().is_empty()) else { break };
             if let Some(state) = parse_state(&line) {
                 answers.insert(status_word.clone(), state);
                 break;
             }
-            eprintln!("  {STATES}");
         }
     }
     for row in rows.iter_mut().filter(|row| row.action == Action::Create) {
