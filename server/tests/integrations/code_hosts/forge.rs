@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use model::integration::ConnectionKind::{self, Github, Gitlab};
 use serde_json::{Value, json};
+use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 use super::host::Host;
@@ -59,17 +60,24 @@ impl<'a> Forge<'a> {
 
     /// Opens or changes a pull request without telling Quorum. Its commit is named after its number.
     pub fn write(&self, number: i64, title: &str, state: &str) {
-        let now = self.host.fixture.service.clock().now().replace_nanosecond(0).unwrap().format(&Rfc3339).unwrap();
+        let now = self.host.now().format(&Rfc3339).unwrap();
         // A real page of these is far larger than any other answer that Quorum reads.
         let pull = json!({ "id": 900 + number, "title": title, "state": state, "updated_at": now, "labels": ["x".repeat(9_000)] });
         self.state().pulls.insert(number, pull);
     }
 
+    /// Returns the event of a pull request's last change. Both have one time, because Quorum ignores a page that is older than an event.
+    pub fn event(&self, number: i64) -> Value {
+        let pull = self.state().pulls[&number].clone();
+        let changed_at = OffsetDateTime::parse(pull["updated_at"].as_str().unwrap(), &Rfc3339).unwrap();
+        self.host.event_at(changed_at, number, pull["title"].as_str().unwrap(), &commit(number))
+    }
+
     /// Opens a pull request, sends its event and lets the server work.
     pub async fn open(&self, number: i64, title: &str) {
         self.write(number, title, "open");
-        let (mut event, name) = (self.host.event(number, title, &commit(number)), self.state().names[&LEDGER].clone());
-        event["repository"] = json!({ "id": LEDGER, "full_name": name });
+        let mut event = self.event(number);
+        event["repository"] = json!({ "id": LEDGER, "full_name": self.state().names[&LEDGER] });
         self.host.send(&event).await;
         self.host.fixture.deliver().await;
     }

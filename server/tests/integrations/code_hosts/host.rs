@@ -9,6 +9,7 @@ use model::ids::ConnectionId;
 use model::integration::ConnectionKind::{self, Gitlab};
 use ring::hmac;
 use serde_json::{Value, json};
+use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 use crate::common::TestResponse;
@@ -36,7 +37,15 @@ impl<'a> Host<'a> {
 
     /// Returns an event about an open pull request of `acme/ledger`.
     pub fn event(&self, number: i64, title: &str, commit: &str) -> Value {
-        let now = self.fixture.service.clock().now().replace_nanosecond(0).unwrap();
+        self.event_at(self.now(), number, title, commit)
+    }
+
+    /// Returns the time in whole seconds, as the hosts write it.
+    pub fn now(&self) -> OffsetDateTime {
+        self.fixture.service.clock().now().replace_nanosecond(0).unwrap()
+    }
+
+    pub fn event_at(&self, now: OffsetDateTime, number: i64, title: &str, commit: &str) -> Value {
         if self.kind == Gitlab {
             let merge = json!({
                 "id": 900 + number, "iid": number, "title": title, "description": null, "state": "opened", "action": "update",

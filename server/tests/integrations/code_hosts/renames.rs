@@ -5,14 +5,15 @@ use model::integration::ConnectionKind::{Gitea, Github, Gitlab};
 use sqlx::PgPool;
 use time::Duration;
 
-use super::forge::{Forge, LEDGER, commit};
+use super::forge::{Forge, LEDGER};
 use super::host::{COMMIT, Host, accept_design, change_state, design};
 use crate::integrations::fixture::{Answer, Fixture, Receiver};
 
 /// Makes a pull request known by its repository's name alone, as the first release stored it.
 async fn open_without_id(forge: &Forge<'_>, number: i64) {
     forge.write(number, "D-1", "open");
-    forge.host.report(number, "D-1", &commit(number)).await;
+    forge.host.send(&forge.event(number)).await;
+    forge.host.statuses().await;
 }
 
 #[testkit::test]
