@@ -152,9 +152,9 @@ pub struct Restore {
 }
 
 impl Restore {
-    pub const ADVICE: &str = "Changes of access since the backup are undone. Repeat them: restrictions and their readers, revoked \
-        guest links, suspensions, members, roles, groups, invitations, passwords and tokens. To list them, search the log from before the \
-        restore for repeat=true.";
+    pub const ADVICE: &str = "Everybody has the access that they had when the backup was made. Repeat any later changes to members, \
+        roles, groups, invitations, suspensions, restrictions, guest links, passwords and tokens. The server's log from before the restore \
+        marks each of those changes with repeat=true.";
 }
 
 /// The pictures that were last found missing or damaged.
