@@ -1,6 +1,6 @@
 //! The tools that change something.
 
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer, de};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -89,9 +89,15 @@ pub async fn comment(api: &Api, Comment { proposal, quote, body, kind, replaceme
     Ok(report::started(&api.post_points(find_proposal(api, &proposal).await?.1.id, &comments).await?))
 }
 
+/// The error of `Uuid` describes characters, and does not say where an id comes from.
+fn whole_id<'de, D: Deserializer<'de>>(id: D) -> std::result::Result<Uuid, D::Error> {
+    Uuid::deserialize(id).map_err(|_| de::Error::custom("copy the whole id from an earlier result"))
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Withdraw {
+    #[serde(deserialize_with = "whole_id")]
     id: Uuid,
 }
 
@@ -103,6 +109,7 @@ pub async fn withdraw(api: &Api, Withdraw { id }: Withdraw) -> Result<String> {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answer {
+    #[serde(deserialize_with = "whole_id")]
     thread: Uuid,
     #[serde(default)]
     body: String,
@@ -133,6 +140,7 @@ pub async fn answer(api: &Api, Answer { thread, body, outcome, accept }: Answer)
 #[serde(deny_unknown_fields)]
 pub struct Resolve {
     proposal: String,
+    #[serde(deserialize_with = "whole_id")]
     conflict: Uuid,
     resolution: String,
     text: Option<String>,

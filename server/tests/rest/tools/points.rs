@@ -96,6 +96,7 @@ async fn what_a_person_has_taken_up_cannot_be_taken_back(db: PgPool) {
         assert_says(&withdraw(&world, &world.bo, thread).await.expect_err(action), &["already acted on this comment"]);
     }
     let objection = world.object(&id, "small").await;
+    assert_says(&withdraw(&world, &world.bo, "1").await.unwrap_err(), &["id: copy the whole id from an earlier result."]);
     let lesser = world.server.create_token(&world.bo.person, world.team, Scope::Draft).await;
     assert_says(&call(&world.server, &lesser, "withdraw", json!({ "id": objection })).await.unwrap_err(), &["“write” scope"]);
     let thread = world.threads(&id).await.into_iter().find(|thread| thread["id"] == objection).unwrap();
