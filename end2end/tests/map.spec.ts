@@ -14,7 +14,7 @@ test('a component is found across designs, with its current and proposed dependa
   await expect(page.getByRole('heading', { name: 'No accepted architecture yet' })).toBeVisible()
   await page.getByRole('link', { name: 'Read the guide' }).click()
   await expect(page.getByRole('heading', { name: 'The architecture in a design' })).toBeVisible()
-  await page.getByRole('link', { name: 'the findings' }).click()
+  await page.getByRole('link', { name: 'Findings', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'Findings about an architecture' })).toBeVisible()
 
   const [api, reviewer] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter'))]
