@@ -22,6 +22,8 @@ test('Help opens from the menu, the palette and the shortcuts, and its links lan
 
   await test.step('a link lands on a heading of another page, and Back returns to the link', async () => {
     const link = page.getByRole('link', { name: 'choose which stays' })
+    // As on a busy machine, the page draws no frame between scrolling to the link and leaving.
+    await page.evaluate(() => void Object.assign(window, { requestAnimationFrame: () => 0 }))
     await link.click()
     await expect(heading).toHaveText('Rules')
     await hydrated(page)

@@ -11,6 +11,7 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   let frame = 0;
 
   const note = (): void => {
+    frame = 0;
     width = innerWidth;
     position = measure();
   };
@@ -27,6 +28,8 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
 
   addEventListener("scroll", noteAtPause, options);
   addEventListener("resize", onResize, options);
+  // A quick server can replace a busy page before the pause.
+  addEventListener("pagehide", () => frame !== 0 && note(), options);
   noteAtPause();
   return () => {
     abort.abort();
