@@ -18,7 +18,8 @@ build() {
     # Before the build, which takes long.
     [ "${TAG:-v$version}" = "v$version" ] || fail "The tag is $TAG, but Cargo.toml has version $version."
     notes CHANGELOG.md "$version" >/dev/null
-    bash make/release.sh
+    # Cargo compiles the C libraries again when this date changes, and then every crate that uses them.
+    env -u SOURCE_DATE_EPOCH bash make/release.sh
     check_glibc target/release/quorum
 
     rm -rf "$out" && mkdir -p "$files"
