@@ -46,7 +46,9 @@ pub(super) fn PeopleList(panel: Panel, picker: Picker) -> impl IntoView {
         person_row(Person { id: None, name, via: None }, "Invited".into(), (controls, remove).into_any())
     };
     // Without the role, so that a row keeps the focus when its role is changed.
-    let key = move |one: &Participant| format!("{:?}", (&one.person, one.involvement, one.reader, is_editor.get(), is_admin.get()));
+    let key = move |one: &Participant| {
+        (one.person.id, one.person.name.clone(), one.involvement.label(), one.reader, is_editor.get(), is_admin.get())
+    };
     let has_roles = move || is_admin.get() && people.read().len() + invited.read().len() > 1;
     view! {
         {move || has_roles().then(|| view! { <p class="share-roles">"Roles apply to all of " {team_name}</p> })}
