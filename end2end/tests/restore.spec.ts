@@ -81,7 +81,7 @@ test('text written after the backup comes back, and approvals wait until an admi
   await expect(gate.getByText('Not met:')).toHaveCount(1)
   await expect(gate).toContainText('the browser of Ben sent back text that the backup lacked')
   await expect(api.merge(ledger.proposal, 1)).rejects.toThrow('gate-not-met')
-  await gate.getByText('Name the authors').click()
+  await gate.getByText('Name the authors', { exact: true }).click()
   const emails = gate.getByLabel(/^E-mail addresses/)
   await expect(emails).toHaveValue(ben.email)
   await emails.fill(`${ben.email}, ${ann.email}`)
