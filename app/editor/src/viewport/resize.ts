@@ -8,10 +8,11 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   const options = { passive: true, signal: abort.signal };
   let position: Position | null = null;
   let width: number | undefined;
+  let top = scrollY;
   let frame = 0;
 
   const note = (): void => {
-    frame = 0;
+    top = scrollY;
     width = innerWidth;
     position = measure();
   };
@@ -29,7 +30,7 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   addEventListener("scroll", noteAtPause, options);
   addEventListener("resize", onResize, options);
   // A quick server can replace a busy page before the pause.
-  addEventListener("pagehide", () => frame !== 0 && note(), options);
+  addEventListener("pagehide", () => scrollY !== top && note(), options);
   noteAtPause();
   return () => {
     abort.abort();
