@@ -24,7 +24,7 @@ done
 # CodeMirror's own `view.focus()` never scrolls.
 ! git --no-pager grep --untracked -nP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= |\.showModal\(' -- app/editor/src ':!app/editor/src/viewport' ||
     fail "All scrolling and focusing goes through app/editor/src/viewport."
-# A release's WebAssembly is built without debug formatting (make/site/wasm.mjs), which the quick build of the tests has.
+# Only a release's WebAssembly lacks debug formatting (make/site/wasm.mjs), so the browser tests would miss this mistake.
 ! git --no-pager grep --untracked -nE ':#?\?\}' -- app/src || fail "In a release, {:?} prints nothing in the browser. Use the values themselves."
 # Highlights repeat the tokens' colours, for speed.
 colours() { grep -oE 'oklch\(([0-9.]+ ){2}[0-9.]+' "$1" | sort -u; }

@@ -8,11 +8,11 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   const options = { passive: true, signal: abort.signal };
   let position: Position | null = null;
   let width: number | undefined;
-  let top = scrollY;
+  let notedY = scrollY;
   let frame = 0;
 
   const note = (): void => {
-    top = scrollY;
+    notedY = scrollY;
     width = innerWidth;
     position = measure();
   };
@@ -29,8 +29,8 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
 
   addEventListener("scroll", noteAtPause, options);
   addEventListener("resize", onResize, options);
-  // A quick server can replace a busy page before the pause.
-  addEventListener("pagehide", () => scrollY !== top && note(), options);
+  // The next page can arrive before scrolling pauses, and Back would then return to an older position.
+  addEventListener("pagehide", () => scrollY !== notedY && note(), options);
   noteAtPause();
   return () => {
     abort.abort();
