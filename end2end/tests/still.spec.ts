@@ -1,4 +1,5 @@
 // Scroll and focus on a long design, with a real wheel, mouse and keys. `walk.spec.ts` makes the same gestures at random.
+import { cutRequests } from '../fixtures/disruptions.ts'
 import { Hands } from '../fixtures/hands.ts'
 import { longDesign } from '../fixtures/long-design.ts'
 import { button, card } from '../fixtures/points.ts'
@@ -186,6 +187,29 @@ test('a list that was wheeled away from its open card stays there when a comment
   await expect(cards).toHaveCount(15)
   await hands.screen.atRest()
   expect(await hands.screen.isSeen(cards.nth(13))).toBe(true)
+})
+
+test('where the margin outlasts the text, a form moves no text and a failed comment stays in sight', async ({ team }) => {
+  const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita')]
+  const [api, ritas, hands] = [team.restClient(email), team.restClient(rita), new Hands(page)]
+  const { proposal } = await api.createDesign('Ledger', `# Ledger\n\n${'Far down.\n\n'.repeat(40)}One replica.\n\nNo backups.\n`)
+  for (let count = 0; count < 6; count++) await ritas.comment(proposal, 'One replica', `Remark ${count}`)
+  await open(page, team, 'read')
+  await expect(page.locator('article.thread[data-placed]')).toHaveCount(6)
+  await hands.wheel(9000)
+  await hands.select('No backups')
+  await hands.click(button(page.getByRole('toolbar', { name: 'Selection', exact: true }), 'Comment'))
+  await hands.type('Why none?')
+
+  await api.edit(proposal, 'Ledger', 'Ledgers')
+  await expect(page.locator('.desk-text > .prose')).toContainText('Ledgers')
+  await cutRequests(page, /threads\/start/)
+  await hands.press('Control+Enter')
+  await hands.screen.expectSeen(page.locator('.thread.failed'))
+  await api.edit(proposal, 'One replica.', 'One replica.\n\nTwo regions.')
+  await expect(page.locator('.desk-text > .prose')).toContainText('Two regions.')
+  await hands.screen.atRest()
+  await hands.screen.expectSeen(page.locator('.thread.failed'))
 })
 
 test('a window that changes its width keeps the first visible words in place', { tag: '@prove' }, async ({ team }) => {

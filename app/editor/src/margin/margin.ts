@@ -22,6 +22,7 @@ export class Margin implements MarginHandle {
   #watched = new Set<Element>();
   #text: MountedText | undefined;
   #tops: Record<string, number> = {};
+  #formerTops: Record<string, number> = {};
   /** Where the form's passage was selected, and where that passage has moved since. */
   #draft: { selected?: number | undefined; moved?: number | undefined } = {};
   #active: string | undefined;
@@ -46,7 +47,7 @@ export class Margin implements MarginHandle {
 
   /** Stands beside this text from now on. */
   follow(text: MountedText): void {
-    if (text.root !== this.#text?.root) this.#tops = {};
+    if (text.root !== this.#text?.root) [this.#tops, this.#formerTops] = [{}, {}];
     this.#text = text;
     this.#hover(undefined);
   }
@@ -55,6 +56,7 @@ export class Margin implements MarginHandle {
   take(event: PageEvent): boolean {
     switch (event.type) {
       case "layout":
+        Object.assign(this.#formerTops, this.#tops);
         this.#tops = { ...event.tops };
         // In this frame, but not in the middle of the editor's measuring.
         queueMicrotask(this.#place);
@@ -132,7 +134,7 @@ export class Margin implements MarginHandle {
     if (level) this.#levelOpenCard(visit === undefined);
     visit?.();
     if (!root?.isConnected) return;
-    const passages = { origin: topOf(root), tops: this.#tops, draft: this.#draftTop, active: this.#active };
+    const passages = { origin: topOf(root), tops: this.#tops, formerTops: this.#formerTops, draft: this.#draftTop, active: this.#active };
     const [cards, gutter] = [".margin .margin-cards", ".pins"].map((part) => document.querySelector<HTMLElement>(part));
     if (cards) placeCards(cards, passages);
     if (gutter) placePins(gutter, passages);

@@ -12,6 +12,8 @@ export interface Passages {
   tops: Record<string, number>;
   /** The same for the form of a new thread. */
   draft: number | undefined;
+  /** Where each passage was last marked. A failed comment loses its mark when somebody edits the text, and its card must stay in sight. */
+  formerTops: Record<string, number>;
   active: string | undefined;
 }
 
@@ -23,10 +25,11 @@ const written = new WeakMap<Element, { top: number; wanted: number }>();
 export const threadOf = (card: Element): string => card.id.replace("thread-", "");
 export const cardOf = (thread: string | undefined): HTMLElement | null => document.getElementById(`thread-${thread}`);
 
-export function placeCards(container: HTMLElement, { origin, tops, draft, active }: Passages): void {
+export function placeCards(container: HTMLElement, { origin, tops, draft, formerTops, active }: Passages): void {
   const own = topOf(container);
   const measure = (element: HTMLElement): Measured[] => {
-    const top = element.matches(".composer") ? draft : tops[threadOf(element)];
+    const former = element.matches(".failed") ? formerTops[threadOf(element)] : undefined;
+    const top = element.matches(".composer") ? draft : (tops[threadOf(element)] ?? former);
     // A new or failed comment without a passage here stands at the top.
     if (top === undefined && !element.matches(".composer, .failed")) return [];
     return [{ element, wanted: top === undefined ? 0 : top + origin - own, height: element.offsetHeight }];
@@ -36,8 +39,10 @@ export function placeCards(container: HTMLElement, { origin, tops, draft, active
   // The form is the open card until the user turns to a thread.
   const open = cards.find(({ element }) => threadOf(element) === active) ?? cards.find(({ element }) => element.matches(".composer"));
   if (!open) fitCard(null, 0);
-  const end = move(cards, open ? { index: cards.indexOf(open), ...fitIntoWindow(open, own) } : null);
-  container.style.setProperty("--end", `${end}px`);
+  const pinned = open ? { index: cards.indexOf(open), ...fitIntoWindow(open, own) } : null;
+  // At the page's end, a margin that got shorter would scroll the text, and the open card would move up again to stay in the window.
+  const held = pinned && pinned.lowest < Infinity ? Math.min(endOf(container), innerHeight - own) : 0;
+  container.style.setProperty("--end", `${Math.max(move(cards, pinned), held)}px`);
 }
 
 export function placePins(gutter: HTMLElement, { origin, tops, active }: Passages): void {
@@ -52,6 +57,11 @@ export function placePins(gutter: HTMLElement, { origin, tops, active }: Passage
     return [];
   });
   move(pins, null);
+}
+
+/** Returns the height that the cards were last given. */
+function endOf(container: HTMLElement): number {
+  return Number.parseFloat(container.style.getPropertyValue("--end")) || 0;
 }
 
 /** Orders the cards of one line of the text. */
