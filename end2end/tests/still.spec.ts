@@ -201,14 +201,18 @@ test('where the margin outlasts the text, a form moves no text and a failed comm
   await hands.click(button(page.getByRole('toolbar', { name: 'Selection', exact: true }), 'Comment'))
   await hands.type('Why none?')
 
-  await api.edit(proposal, 'Ledger', 'Ledgers')
-  await expect(page.locator('.desk-text > .prose')).toContainText('Ledgers')
+  // Read fetches the live text again when a thread arrives.
+  const extendTitle = async (word: string): Promise<void> => {
+    await api.edit(proposal, '# Ledger', `# Ledger ${word}`)
+    await ritas.comment(proposal, word, 'A new title?')
+    await expect(page.locator('.desk-text > .prose')).toContainText(word)
+    await hands.screen.atRest()
+  }
+  await extendTitle('plans')
   await cutRequests(page, /threads\/start/)
   await hands.press('Control+Enter')
   await hands.screen.expectSeen(page.locator('.thread.failed'))
-  await api.edit(proposal, 'One replica.', 'One replica.\n\nTwo regions.')
-  await expect(page.locator('.desk-text > .prose')).toContainText('Two regions.')
-  await hands.screen.atRest()
+  await extendTitle('storage')
   await hands.screen.expectSeen(page.locator('.thread.failed'))
 })
 
