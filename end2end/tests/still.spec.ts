@@ -192,10 +192,11 @@ test('a list that was wheeled away from its open card stays there when a comment
 test('where the margin outlasts the text, a form moves no text and a failed comment stays in sight', async ({ team }) => {
   const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita')]
   const [api, ritas, hands] = [team.restClient(email), team.restClient(rita), new Hands(page)]
-  const { proposal } = await api.createDesign('Ledger', `# Ledger\n\n${'Far down.\n\n'.repeat(40)}One replica.\n\nNo backups.\n`)
-  for (let count = 0; count < 6; count++) await ritas.comment(proposal, 'One replica', `Remark ${count}`)
+  const steps = Array.from({ length: 40 }, (_, step) => `Step ${step}.\n\n`).join('')
+  const { proposal } = await api.createDesign('Ledger', `# Ledger\n\n${steps}One replica.\n\nNo backups.\n`)
+  for (let count = 0; count < 8; count++) await ritas.comment(proposal, 'One replica', `Remark ${count}`)
   await open(page, team, 'read')
-  await expect(page.locator('article.thread[data-placed]')).toHaveCount(6)
+  await expect(page.locator('article.thread[data-placed]')).toHaveCount(8)
   await hands.wheel(9000)
   await hands.select('No backups')
   await hands.click(button(page.getByRole('toolbar', { name: 'Selection', exact: true }), 'Comment'))
