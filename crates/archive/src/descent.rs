@@ -45,16 +45,25 @@ pub fn has_changes(old: &str, new: &str, file: &str) -> bool {
 
 /// Returns the index of the text that a file was most likely changed from. `texts` start with the oldest.
 pub fn nearest<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str) -> Option<usize> {
+    nearest_with_past(texts, file, &[])
+}
+
+/// Like [`nearest`], for a file whose earlier texts are known. Its author can only have deleted words that one of those texts had.
+pub fn nearest_with_past<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str, past: &[String]) -> Option<usize> {
     let (own, lines) = (phrases(file), file.lines().collect::<HashSet<_>>());
+    let seen: Vec<Phrase> = past.iter().flat_map(|text| phrases(text)).chain(own.iter().copied()).collect();
     let texts: Vec<(&String, Vec<Phrase>)> = texts.into_iter().map(|text| (text, phrases(text))).collect();
     let before_new_words: HashSet<_> =
         gaps(&own, texts.iter().flat_map(|(_, phrases)| phrases)).into_iter().map(|(before, _)| before).collect();
-    let loss = |(before, words)| if words <= MAX_REWORDED && before_new_words.contains(&before) { words } else { LOSS_WEIGHT * words };
+    let is_reworded = |(before, words): (Option<Phrase>, usize)| words <= MAX_REWORDED && before_new_words.contains(&before);
+    let loss = |(before, words)| if is_reworded((before, words)) { words } else { LOSS_WEIGHT * words };
     let distance = |index: &usize| {
         let (text, other) = &texts[*index];
         let words: usize = gaps(other, &own).into_iter().map(loss).chain(gaps(&own, other).into_iter().map(|(_, words)| words)).sum();
+        let unseen = if past.is_empty() { Vec::new() } else { gaps(other, &seen) };
+        let unseen_words: usize = unseen.into_iter().filter(|gap| !is_reworded(*gap)).map(|(_, words)| words).sum();
         // The lines decide between texts that differ only in punctuation.
-        (*text != file, words, text.lines().filter(|line| !lines.contains(line)).count())
+        (*text != file, unseen_words, words, text.lines().filter(|line| !lines.contains(line)).count())
     };
     (0..texts.len()).min_by_key(distance)
 }
@@ -84,5 +93,14 @@ mod tests {
         assert_eq!(nearest(&texts, &second.replace("holds", "keeps")), Some(1));
         assert!(!has_changes(&second, &first, &second.replace(" the entries", " the")), "shortening is not deleting");
         assert_eq!(resemblance(&second, &second.replace(' ', "\u{a0}").replace('\n', "\r\n")), 100);
+    }
+
+    #[test]
+    fn a_long_deletion_is_likelier_than_a_short_one_of_words_that_the_file_never_had() {
+        let file = "# Ledger\n\nEvery payment is written twice.\n";
+        let first = format!("{file}\nOne table holds the entries of all payments for ten years.\n");
+        let texts = [first.clone(), format!("{file}\nBackups run daily.\n")];
+        assert_eq!(nearest_with_past(&texts, file, &[first]), Some(0));
+        assert_eq!(nearest_with_past(&texts, file, &texts), Some(1));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use archive::descent::{SEAM, has_changes, nearest};
+use archive::descent::{SEAM, has_changes, nearest_with_past};
 use archive::{ExchangedText, export};
 use model::picture::PictureMap;
 
@@ -13,6 +13,7 @@ use crate::Result;
 use crate::api::answers::ProposalRef;
 use crate::cli::checkout::Link;
 use crate::cli::files::{Files, JoinedText};
+use crate::cli::identity::site::Site;
 use crate::cli::pictures;
 
 impl Link {
@@ -28,10 +29,11 @@ impl Link {
         let texts = as_written(known.iter().map(|known| &known.text), &files);
         // What the files lack of the staged text, their author has deleted.
         let staged = Tracked::open(root, &self.files).and_then(|tracked| tracked.staged());
+        let past: Vec<String> = Site::at(root).committed(&self.files)?.into_iter().map(|files| files.text).collect();
         let (mut own, mut found) = (Vec::new(), 0);
         let working = Wording::of(&files);
         for files in staged.into_iter().chain([files.clone()]) {
-            let base = found.max(find_base(&texts, &files, &working));
+            let base = found.max(find_base(&texts, &files, &working, &past));
             if mistakes::find(&JoinedText::whole(&texts[base]), &files).is_none() {
                 found = base;
                 own.push((files, base));
@@ -63,11 +65,11 @@ pub fn as_written<'a>(texts: impl IntoIterator<Item = &'a String>, files: &Joine
 }
 
 /// Returns the index of the text that `files` descend from. A text whose new words only the `working` files have came later.
-fn find_base(texts: &[String], files: &JoinedText, working: &Wording) -> usize {
+fn find_base(texts: &[String], files: &JoinedText, working: &Wording, past: &[String]) -> usize {
     let own = Wording::of(files);
     let is_later = |index: usize| {
         let [before, text] = [index - 1, index].map(|index| Wording::of(&JoinedText::whole(&texts[index])));
         passages(&text.parts, |phrase| before.has(phrase) || own.has(phrase) || !working.has(phrase)).iter().any(|new| new.len() > SEAM)
     };
-    (1..=nearest(texts, &files.text).unwrap_or_default()).rfind(|index| !is_later(*index)).unwrap_or_default()
+    (1..=nearest_with_past(texts, &files.text, past).unwrap_or_default()).rfind(|index| !is_later(*index)).unwrap_or_default()
 }

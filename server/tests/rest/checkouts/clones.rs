@@ -32,6 +32,10 @@ async fn a_renamed_or_cloned_file_is_the_same_design_and_removes_nothing(db: PgP
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
     play(&checkout, "I twice>once; commit; push; git switch old; I add; commit; push; git switch main; clone").await;
     assert_eq!(checkout.quorum("push").await["kept"], Value::Null, "the other branch's push has not undone this one's");
+
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    play(&checkout, "I \nOne table holds the entries.\n>; commit; they night.>night.\n\nBackups run daily.; pull; push; clone; push").await;
+    assert!(checkout.live().await.contains("Backups run daily."), "no commit had these words, so nobody has deleted them");
 }
 
 #[testkit::test(slow)]
