@@ -63,7 +63,7 @@ corpus() {
 # Runs the property tests of pure code with many cases: properties SEED
 properties() {
     local cases=(PROPTEST_CASES="${PROPTEST_CASES:-$((5000 * times))}" PROPTEST_RNG_SEED="$1")
-    rust "${cases[@]}" ONLY= -- --release --workspace --exclude={app,service,server,quorum-client,testkit,wasm-parts} --lib --test render &&
+    rust "${cases[@]}" ONLY= -- --release --workspace --exclude={app,service,server,quorum-client,testkit,wasm-parts} --lib --test={render,renaming} &&
         rust "${cases[@]}" ONLY=pagination::cursors:: -- "${optimised[@]}" --test service &&
         rust "${cases[@]}" ONLY=people::identifiers:: -- "${optimised[@]}" --test service
 }
