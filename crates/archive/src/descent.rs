@@ -48,7 +48,7 @@ pub fn nearest<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str) -> O
     nearest_with_past(texts, file, &[])
 }
 
-/// Like [`nearest`], for a file whose earlier texts are known. Its author can only have deleted words that one of those texts had.
+/// Like [`nearest`], for a file whose earlier texts are known. The author can only have deleted words that the file once had.
 pub fn nearest_with_past<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str, past: &[String]) -> Option<usize> {
     let (own, lines) = (phrases(file), file.lines().collect::<HashSet<_>>());
     let seen: Vec<Phrase> = past.iter().flat_map(|text| phrases(text)).chain(own.iter().copied()).collect();

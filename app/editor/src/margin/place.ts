@@ -30,7 +30,7 @@ export function placeCards(container: HTMLElement, { origin, tops, draft, former
   const measure = (element: HTMLElement): Measured[] => {
     const former = element.matches(".failed") ? formerTops[threadOf(element)] : undefined;
     const top = element.matches(".composer") ? draft : (tops[threadOf(element)] ?? former);
-    // A new or failed comment without a passage here stands at the top.
+    // A new or failed comment whose passage was never marked in this text stands at the top.
     if (top === undefined && !element.matches(".composer, .failed")) return [];
     return [{ element, wanted: top === undefined ? 0 : top + origin - own, height: element.offsetHeight }];
   };
@@ -40,7 +40,7 @@ export function placeCards(container: HTMLElement, { origin, tops, draft, former
   const open = cards.find(({ element }) => threadOf(element) === active) ?? cards.find(({ element }) => element.matches(".composer"));
   if (!open) fitCard(null, 0);
   const pinned = open ? { index: cards.indexOf(open), ...fitIntoWindow(open, own) } : null;
-  // At the page's end, a margin that got shorter would scroll the text, and the open card would move up again to stay in the window.
+  // While the open card is in the window, the margin must not end any higher in the window, or the browser would scroll the text.
   const held = pinned && pinned.lowest < Infinity ? Math.min(endOf(container), innerHeight - own) : 0;
   container.style.setProperty("--end", `${Math.max(move(cards, pinned), held)}px`);
 }
