@@ -1,12 +1,28 @@
 //! The edits that turn one text into another, in the form that the live document needs.
 
+use model::picture::url_around;
+
 use super::diff;
 use super::utf16::Utf16Offsets;
 use crate::TextEdit;
 
 /// Returns word-level edits in ascending order. Unchanged words keep their identity, so cursors and threads on them stay in place.
 pub fn between(from: &str, to: &str) -> Vec<TextEdit> {
-    to_edits(from, to, diff::paragraphs::words(from, to))
+    to_edits(from, to, with_whole_urls(to, diff::paragraphs::words(from, to)))
+}
+
+/// Widens the hunks that write a part of a picture's URL, because the log tells who has published a picture only from a whole URL.
+fn with_whole_urls(to: &str, hunks: Vec<diff::Hunk>) -> Vec<diff::Hunk> {
+    let mut widened: Vec<diff::Hunk> = Vec::with_capacity(hunks.len());
+    for diff::Hunk { old, new } in hunks {
+        let before = url_around(to, new.start).map_or(0, |url| new.start - url.start);
+        let after = url_around(to, new.end).map_or(0, |url| url.end - new.end);
+        match widened.last_mut() {
+            Some(last) if last.new.end >= new.start - before => (last.old.end, last.new.end) = (old.end + after, new.end + after),
+            _ => widened.push(diff::Hunk { old: old.start - before..old.end + after, new: new.start - before..new.end + after }),
+        }
+    }
+    widened
 }
 
 /// Returns edits that may be part of a word. Repairing `6010` to `60` then keeps the characters that a person typed, with their author.

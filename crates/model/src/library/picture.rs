@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::ops::Range;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
@@ -96,6 +97,13 @@ impl PictureName {
     pub fn from_url(address: &str) -> Option<Self> {
         address.strip_prefix(URL_PREFIX)?.parse().ok()
     }
+}
+
+/// Returns the bytes of a picture's URL, up to the end of its hash, if cutting the text at `at` would split them.
+pub fn url_around(text: &str, at: usize) -> Option<Range<usize>> {
+    let length = URL_PREFIX.len() + 64;
+    let is_url = |url: &str| url.strip_prefix(URL_PREFIX).is_some_and(|hash| hash.bytes().all(|digit| digit.is_ascii_hexdigit()));
+    (at.saturating_sub(length - 1)..at).map(|start| start..start + length).find(|bytes| text.get(bytes.clone()).is_some_and(is_url))
 }
 
 impl fmt::Display for PictureName {

@@ -216,6 +216,16 @@ proptest! {
     }
 
     #[test]
+    fn an_edit_writes_the_url_of_a_new_picture_whole(from in "[/ .é1P]{0,12}", before in "[/ .é1P]{0,6}", after in "[/ .é1P]{0,6}") {
+        let [old, new] = ["a", "b"].map(|digit| format!("/pictures/{}", digit.repeat(64)));
+        let (from, to) = (from.replace('P', &old), format!("{before}{new}{after}").replace('P', &old));
+        let edits = render::edits(&from, &to);
+        prop_assert!(edits.iter().any(|edit| edit.insert.contains(&new)), "{edits:?}");
+        prop_assert!(edits.windows(2).all(|pair| pair[0].at + pair[0].delete < pair[1].at), "ascending and apart");
+        prop_assert_eq!(apply(&from, &edits), to);
+    }
+
+    #[test]
     fn a_small_change_is_a_small_edit(text in text(), word in "[a-z]{1,8}", share in 0.0..1.0_f64) {
         let starts: Vec<usize> = text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_precision_loss, reason = "an index picked at random")]
