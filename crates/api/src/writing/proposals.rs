@@ -152,7 +152,7 @@ operations! {
         #[serde(default)]
         #[schema(value_type = Vec<Uuid>)]
         retire: Vec<RiskId>,
-        /// As for [`SendForReview`].
+        /// The shared answers that the page has listed. Only these are published. Conflicts: `answers-changed`.
         #[serde(default)]
         #[schema(ignore, value_type = Option<Vec<Uuid>>)]
         answers: Option<Vec<CommentId>>,

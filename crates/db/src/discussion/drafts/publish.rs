@@ -1,6 +1,6 @@
 //! Publishing of drafts.
 
-use model::ids::{AccountId, ProposalId, ThreadId};
+use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::thread::{Kind, Outcome};
 use sqlx::types::Json;
 use time::OffsetDateTime;
@@ -21,11 +21,11 @@ pub struct PublishedDraft {
 
 /// Which of an account's drafts to publish.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Selection {
+pub enum Selection<'a> {
     All,
     Replies,
-    /// The shared answers, which somebody else may be sending.
-    Shared,
+    /// The shared answers, which somebody else may be sending: all of them, or only these.
+    Shared(Option<&'a [CommentId]>),
     One(ThreadId),
 }
 
@@ -34,15 +34,20 @@ pub async fn publish(
     db: &mut Writer,
     proposal: ProposalId,
     account: AccountId,
-    selection: Selection,
+    selection: Selection<'_>,
     at: OffsetDateTime,
 ) -> sqlx::Result<Vec<PublishedDraft>> {
-    let only = if let Selection::One(draft) = selection { Some(draft.0) } else { None };
+    let only: Option<Vec<_>> = match selection {
+        Selection::One(draft) => Some(vec![draft.0]),
+        Selection::Shared(Some(answers)) => Some(answers.iter().map(|answer| answer.0).collect()),
+        Selection::All | Selection::Replies | Selection::Shared(None) => None,
+    };
     let rows = sqlx::query!(
         r#"
         with kept as (
             delete from drafts
-            where proposal = $1 and account = $2 and ($4::uuid is null or id = $4) and (not $5 or thread is not null) and (not $6 or is_shared)
+            where proposal = $1 and account = $2 and ($4::uuid[] is null or id = any($4))
+                and (not $5 or thread is not null) and (not $6 or is_shared)
             returning *
         ), published as (
             select * from kept where not withdrawn
@@ -73,9 +78,9 @@ pub async fn publish(
         proposal.0,
         account.0,
         at,
-        only,
+        only.as_deref(),
         selection == Selection::Replies,
-        selection == Selection::Shared,
+        matches!(selection, Selection::Shared(_)),
     )
     .fetch_all(&mut **db)
     .await?;

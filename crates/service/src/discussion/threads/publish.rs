@@ -34,14 +34,16 @@ pub(crate) async fn publish_drafts(
     Ok(FeedbackCounts { comments: published.len() - suggestions, suggestions })
 }
 
-/// Publishes the authors' shared answers under their writers' names, if the caller's page has `listed` them.
-pub(crate) async fn publish_shared(
-    change: &mut Change,
-    context: &ProposalContext,
-    listed: Option<&[CommentId]>,
-) -> Result<Vec<PostedReply>> {
-    let (sender, mut replies) = (change.by.account, Vec::new());
-    let Some(listed) = listed else { return Ok(replies) };
+/// Publishes the shared answers that the caller's page has `listed` with a merge. The others stay their writers' drafts.
+pub(crate) async fn publish_shared(change: &mut Change, context: &ProposalContext, listed: Option<&[CommentId]>) -> Result<()> {
+    let Some(listed) = listed else { return Ok(()) };
+    let shown = require_listed(change, context, listed).await?;
+    post_shared(change, context, Some(&shown)).await.map(drop)
+}
+
+/// Returns those of the `listed` answers that the caller may see. Fails if another author's answer has come since.
+async fn require_listed(change: &mut Change, context: &ProposalContext, listed: &[CommentId]) -> Result<Vec<CommentId>> {
+    let sender = change.by.account;
     let seen = db::drafts::list_shared(&mut *change.tx, context.proposal, sender).await?;
     if let Some(new) = seen.iter().find(|answer| answer.by.id != Some(sender) && !listed.contains(&answer.id)) {
         return Err(Error::conflict(
@@ -49,9 +51,15 @@ pub(crate) async fn publish_shared(
             format!("{} has just answered a point. Read the answers, then try again.", new.by.name),
         ));
     }
+    Ok(seen.iter().map(|answer| answer.id).filter(|id| listed.contains(id)).collect())
+}
+
+/// Posts all shared answers, or `only` some, under their writers' names.
+async fn post_shared(change: &mut Change, context: &ProposalContext, only: Option<&[CommentId]>) -> Result<Vec<PostedReply>> {
+    let (sender, mut replies) = (change.by.account, Vec::new());
     for writer in db::drafts::list_sharers(&mut *change.tx, context.proposal).await? {
         change.by.account = writer;
-        let posted = post(change, context, Selection::Shared).await;
+        let posted = post(change, context, Selection::Shared(only)).await;
         change.by.account = sender;
         replies.extend(posted?.1);
     }
@@ -67,8 +75,12 @@ pub(crate) async fn publish_answers(
     request: &InboxDetail,
     listed: Option<&[CommentId]>,
 ) -> Result<Vec<AccountId>> {
-    let (proposal, sender) = (context.proposal, change.by.account);
-    let mut replies = publish_shared(change, context, listed).await?;
+    let (proposal, sender, mut replies) = (context.proposal, change.by.account, Vec::new());
+    if let Some(listed) = listed {
+        require_listed(change, context, listed).await?;
+        // Also those that the sender cannot see, because their writers meant them to go with the next revision.
+        replies = post_shared(change, context, None).await?;
+    }
     replies.extend(post(change, context, Selection::Replies).await?.1);
     let mut own_points: BTreeMap<AccountId, BTreeSet<ThreadId>> = BTreeMap::new();
     for PostedReply { thread, concerned, .. } in &replies {
@@ -105,7 +117,7 @@ pub(crate) async fn publish_answers(
 pub(super) async fn publish(
     change: &mut Change,
     context: &ProposalContext,
-    selection: Selection,
+    selection: Selection<'_>,
     except: &[AccountId],
 ) -> Result<Vec<PublishedDraft>> {
     let (published, replies) = post(change, context, selection).await?;
@@ -119,7 +131,7 @@ pub(super) async fn publish(
 }
 
 /// Turns drafts into threads and comments, and applies the replies once for each thread.
-async fn post(change: &mut Change, context: &ProposalContext, selection: Selection) -> Result<(Vec<PublishedDraft>, Vec<PostedReply>)> {
+async fn post(change: &mut Change, context: &ProposalContext, selection: Selection<'_>) -> Result<(Vec<PublishedDraft>, Vec<PostedReply>)> {
     let proposal = context.proposal;
     let published = db::drafts::publish(&mut change.tx, proposal, change.by.account, selection, change.at).await?;
     if published.iter().any(|draft| draft.new_thread_kind.is_some()) {

@@ -68,6 +68,37 @@ async fn a_merge_publishes_shared_answers_while_their_writer_can_edit(db: PgPool
 }
 
 #[testkit::test]
+async fn a_reviewers_merge_leaves_an_authors_answer_a_private_draft(db: PgPool) {
+    let (world, proposal, thread) = with_point(db).await;
+    let answer = done(&world, &world.ada, thread).await;
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    let flo = create_member(&world.db, world.team, "Flo", "editor").await;
+    assert_eq!(answerers(&world, &flo, proposal).await, "");
+    // Naming an answer that the dialog cannot have listed changes nothing.
+    world.service.call(&flo, MergeProposal { answers: Some(vec![answer]), ..MergeProposal::new(proposal, 1) }).await.unwrap();
+    for (who, seen) in [(&flo, ""), (&world.di, ""), (&world.ada, "Ada")] {
+        assert_eq!(answerers(&world, who, proposal).await, seen, "{}", who.name);
+    }
+    world.service.call(&world.ada, PublishDraft { thread: ThreadId(answer.0) }).await.unwrap();
+    assert_eq!(answerers(&world, &flo, proposal).await, "Ada");
+}
+
+#[testkit::test]
+async fn an_authors_merge_publishes_only_the_answers_that_its_dialog_listed(db: PgPool) {
+    let (world, proposal, thread) = with_point(db).await;
+    let own_point = world.start_thread(&world.di, proposal, "More", Kind::Question).await;
+    let listed = done(&world, &world.ada, thread).await;
+    let hidden = done(&world, &world.ada, own_point).await;
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    let merge = |answers| world.service.call(&world.di, MergeProposal { answers: Some(answers), ..MergeProposal::new(proposal, 1) });
+    assert_eq!(conflict_code(merge(vec![]).await), "answers-changed");
+    merge(vec![listed]).await.unwrap();
+    let threads = world.service.call(&world.ada, ListThreads { proposal }).await.unwrap();
+    let is_draft = |id| threads.iter().flat_map(|thread| &thread.comments).find(|one| one.id == id).unwrap().draft;
+    assert_eq!([listed, hidden].map(is_draft), [false, true]);
+}
+
+#[testkit::test]
 async fn the_summary_of_a_request_for_changes_is_one_point_until_its_reviewer_approves(db: PgPool) {
     let world = &World::new(db).await;
     let proposal = world.sent_proposal().await;
