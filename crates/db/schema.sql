@@ -1,4 +1,4 @@
--- The schema after migrations/0085_one_indexer.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0086_picture_readers.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -418,13 +418,20 @@ CREATE FUNCTION hold_pictures(holder uuid, writer uuid, words text) RETURNS void
         from designs
         join pictures on pictures.team = designs.team
         where designs.id = holder and pictures.hash in (select pictures_in(words))
+            and not exists (select from picture_holders where team = pictures.team and hash = pictures.hash and design = holder)
     ),
     uploaded as (
-        select team, hash from picture_uploads join named using (team, hash) where account = writer
+        -- Locked, so that two designs cannot both use the same upload.
+        select team, hash, unused from picture_uploads join named using (team, hash) where account = writer
+        order by hash for update of picture_uploads
+    ),
+    counted as (
+        update picture_uploads set unused = unused - 1
+        where account = writer and (team, hash) in (select team, hash from uploaded where unused > 1)
     ),
     used as (
         delete from picture_uploads
-        where account = writer and (team, hash) in (select team, hash from uploaded)
+        where account = writer and (team, hash) in (select team, hash from uploaded where unused = 1)
             -- The writer's draft on another design still needs the upload.
             and not exists (
                 select from drafts
@@ -439,7 +446,7 @@ CREATE FUNCTION hold_pictures(holder uuid, writer uuid, words text) RETURNS void
     insert into picture_holders (team, hash, design)
     select team, hash, holder
     from named
-    where hash in (select hash from uploaded) or not is_restricted_picture(team, hash)
+    where hash in (select hash from uploaded) or sees_picture(team, hash)
     on conflict do nothing
 $$;
 
@@ -633,15 +640,7 @@ $$;
 CREATE FUNCTION is_restricted_picture(team uuid, hash bytea) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-    select exists (
-        select from pictures
-        where pictures.team = is_restricted_picture.team and pictures.hash = is_restricted_picture.hash and not pictures.in_template and (
-            select coalesce(bool_and(designs.restricted is not false), pictures.is_unsent)
-            from picture_holders
-            left join designs on designs.id = picture_holders.design
-            where picture_holders.team = pictures.team and picture_holders.hash = pictures.hash
-        )
-    )
+    select not sees_picture(team, hash)
 $$;
 
 CREATE FUNCTION is_same_mailbox(one text, other text) RETURNS boolean
@@ -817,7 +816,11 @@ begin
         when 'updates' then perform hold_pictures(design, new.account, encode(new.bytes, 'escape')) from proposals where id = new.document;
         -- An address that arrived in pieces is whole in these two.
         when 'checkpoints' then perform hold_pictures(design, null, new.text) from proposals where id = new.document;
-        when 'revisions' then perform hold_pictures(design, null, new.text) from proposals where id = new.proposal;
+        when 'revisions' then perform hold_pictures(design, (
+            -- The sender is the writer only of a text in which nobody else can have pasted an address.
+            select new.created_by
+            where new.base = 0 and not exists (select from contributions where document = new.proposal and account <> new.created_by)
+        ), new.text) from proposals where id = new.proposal;
         when 'proposals' then perform hold_pictures(new.design, new.created_by, new.why);
         when 'reviews' then perform hold_pictures(design, new.account, new.summary) from proposals where id = new.proposal;
         when 'comments' then perform hold_pictures(design, new.author, new.body) from threads where id = new.thread;
@@ -1170,32 +1173,42 @@ CREATE FUNCTION sees_answer(answer shared_answers, viewer uuid) RETURNS boolean
     )
 $$;
 
-CREATE FUNCTION sees_picture(team uuid, hash bytea, account uuid) RETURNS boolean
+CREATE FUNCTION sees_picture(team uuid, hash bytea, viewer uuid DEFAULT NULL::uuid, through_design uuid DEFAULT NULL::uuid, with_answers boolean DEFAULT false) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-    select not is_restricted_picture(team, hash)
-        or exists (
-            select from picture_holders
-            join designs on designs.id = picture_holders.design and readable(designs, sees_picture.account)
-            where picture_holders.team = sees_picture.team and picture_holders.hash = sees_picture.hash
+    select exists (
+        -- The readers of a design that holds it.
+        select from picture_holders as holders
+        join designs on designs.id = holders.design and (designs.id = through_design or readable(designs, viewer))
+        where holders.team = sees_picture.team and holders.hash = sees_picture.hash
+    ) or exists (
+        -- The whole team, if a template has shown it, or if it belongs to no design and to no unsent comment.
+        select from pictures
+        where pictures.team = sees_picture.team and pictures.hash = sees_picture.hash and (
+            in_template or not is_unsent and not exists (
+                select from picture_holders as holders where holders.team = pictures.team and holders.hash = pictures.hash
+            )
         )
-        or exists (
-            select from picture_uploads as uploads
-            where uploads.team = sees_picture.team and uploads.hash = sees_picture.hash and uploads.account = sees_picture.account
+    ) or exists (
+        -- Whoever has an unused upload of it, and those who see it in that person's shared answer.
+        select from picture_uploads as uploads
+        where uploads.team = sees_picture.team and uploads.hash = sees_picture.hash and (
+            uploads.account = viewer
+            or with_answers and exists (
+                select from shared_answers as answers
+                join proposals on proposals.id = answers.proposal
+                join designs on designs.id = proposals.design and designs.team = uploads.team and readable(designs, viewer)
+                where answers.account = uploads.account and strpos(answers.body, encode(uploads.hash, 'hex')) > 0
+                    and sees_answer(answers, viewer)
+            )
         )
+    )
 $$;
 
 CREATE FUNCTION sees_picture_in_answer(team uuid, hash bytea, viewer uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-    select exists (
-        select from picture_uploads as uploads
-        join shared_answers on shared_answers.account = uploads.account and strpos(shared_answers.body, encode(uploads.hash, 'hex')) > 0
-        join proposals on proposals.id = shared_answers.proposal
-        join designs on designs.id = proposals.design and designs.team = uploads.team and readable(designs, viewer)
-        where uploads.team = sees_picture_in_answer.team and uploads.hash = sees_picture_in_answer.hash
-            and sees_answer(shared_answers, viewer)
-    )
+    select sees_picture(team, hash, viewer, with_answers => true)
 $$;
 
 CREATE FUNCTION state_event() RETURNS trigger
@@ -2124,7 +2137,9 @@ CREATE TABLE picture_holders (
 CREATE TABLE picture_uploads (
     team uuid NOT NULL,
     hash bytea NOT NULL,
-    account uuid NOT NULL
+    account uuid NOT NULL,
+    unused integer DEFAULT 1 NOT NULL,
+    CONSTRAINT picture_uploads_unused_check CHECK ((unused > 0))
 );
 
 CREATE TABLE pictures (

@@ -1,7 +1,8 @@
 //! A team's pictures. The bytes are stored in the row or in an object store.
 //!
-//! Triggers record in `picture_holders` which designs hold a picture, so that no way of writing can skip the record. A draft comment holds
-//! none, because a holder shows its pictures to all of its readers. A draft's picture stays `is_unsent` until the comment is published.
+//! The SQL function `sees_picture` decides who sees a picture, and every query asks it. It reads `picture_holders`, which `hold_pictures`
+//! writes when words are published in a design. Triggers call that, so that no way of writing can skip it. A draft comment holds no
+//! picture, because a holder shows its pictures to all of its readers.
 
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::picture::{PictureFormat, PictureMap, PictureName};
@@ -89,10 +90,7 @@ pub async fn list_visible_in(db: impl PgExecutor<'_>, proposal: ProposalId, hash
         from proposals
         join designs on designs.id = proposals.design
         join pictures on pictures.team = designs.team and pictures.hash = any($2)
-        where proposals.id = $1 and (
-            not is_restricted_picture(pictures.team, pictures.hash)
-            or exists (select from picture_holders where team = pictures.team and hash = pictures.hash and design = designs.id)
-        )
+        where proposals.id = $1 and sees_picture(pictures.team, pictures.hash, through_design => designs.id)
         ",
         proposal.0,
         hashes,
@@ -101,10 +99,13 @@ pub async fn list_visible_in(db: impl PgExecutor<'_>, proposal: ProposalId, hash
     .await
 }
 
-/// Records that an account has the file of a picture, if that picture is restricted.
+/// Records that an account has uploaded a picture, which lets them publish it in one more design.
 pub async fn insert_upload(db: &mut Writer, team: TeamId, name: &PictureName, account: AccountId) -> sqlx::Result<()> {
     sqlx::query!(
-        "insert into picture_uploads (team, hash, account) select $1, $2, $3 where is_restricted_picture($1, $2) on conflict do nothing",
+        "
+        insert into picture_uploads (team, hash, account) values ($1, $2, $3)
+        on conflict (team, hash, account) do update set unused = picture_uploads.unused + 1
+        ",
         team.0,
         &name.hash[..],
         account.0,
@@ -151,17 +152,12 @@ pub async fn find(db: impl PgExecutor<'_>, name: &PictureName, viewer: PictureVi
         where pictures.hash = $1 and pictures.media_type = $2 and pictures.width = $3 and pictures.height = $4
             and roles.account = $5 and ($6::uuid is null or pictures.team = $6)
             and case when $7::uuid is null then
-                sees_picture(pictures.team, pictures.hash, $5)
                 -- a token sees nobody else's drafts
-                or $6 is null and sees_picture_in_answer(pictures.team, pictures.hash, $5)
+                sees_picture(pictures.team, pictures.hash, $5, with_answers => $6 is null)
             else
-                not is_restricted_picture(pictures.team, pictures.hash)
-                or exists (
-                    select from picture_holders
-                    join designs on designs.id = picture_holders.design and readable(designs, $5)
-                    where picture_holders.team = pictures.team and picture_holders.hash = $1
-                        and designs.id = (select design from proposals where id = $7)
-                )
+                sees_picture(pictures.team, pictures.hash, through_design => (
+                    select design from proposals join designs on designs.id = design and readable(designs, $5) where proposals.id = $7
+                ))
             end
         order by pictures.removed, pictures.lost_at nulls first
         limit 1

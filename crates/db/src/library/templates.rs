@@ -94,7 +94,7 @@ pub async fn share_pictures(db: &mut Writer, team: TeamId, text: &str) -> sqlx::
         r#"
         with shared as (
             update pictures set in_template = true
-            where team = $1 and hash in (select pictures_in($2)) and not is_restricted_picture(team, hash)
+            where team = $1 and hash in (select pictures_in($2)) and sees_picture(team, hash)
             returning hash
         )
         select (select count(*) from shared) = (select count(*) from pictures_in($2)) as "all!"

@@ -28,12 +28,12 @@ pub async fn list_hashes(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<
 pub async fn list(db: impl PgExecutor<'_>) -> sqlx::Result<LostPictures> {
     let rows = sqlx::query!(
         r#"
-        select slug, hash, media_type, width, height, count(*) over () as "count!", is_restricted_picture(team, hash) as "is_restricted!",
+        select slug, hash, media_type, width, height, count(*) over () as "count!", not sees_picture(team, hash) as "is_restricted!",
             array(
                 select number from picture_holders join designs on designs.id = picture_holders.design
                 where picture_holders.team = pictures.team and picture_holders.hash = pictures.hash
                     -- That a restricted design shows a picture of the whole team's is part of its text.
-                    and (not restricted or is_restricted_picture(pictures.team, pictures.hash))
+                    and not (restricted and sees_picture(pictures.team, pictures.hash))
                 order by number
             ) as "designs!"
         from pictures join teams on teams.id = team

@@ -76,13 +76,14 @@ impl Service {
         run_cpu(file.len(), move || encode(file, fidelity, &lost)).await?.map_err(picture_error)
     }
 
-    /// Whoever uploads a restricted picture again has the file, so they may see it and use it.
+    /// Whoever uploads a picture again has the file, so they may see it and use it.
     async fn record_upload(&self, grant: Grant, name: &PictureName, purpose: Purpose) -> Result<()> {
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
+        // The upload is locked before the picture, as it is when the picture is published.
+        db::pictures::insert_upload(&mut change.tx, grant.team, name, grant.account).await?;
         if purpose == Purpose::Text {
             db::pictures::take_over_unsent(&mut change.tx, grant.team, name, grant.account, change.at).await?;
         }
-        db::pictures::insert_upload(&mut change.tx, grant.team, name, grant.account).await?;
         change.commit().await
     }
 

@@ -9,6 +9,7 @@ use model::picture::PictureName;
 use model::review::Verdict;
 use model::thread::{Kind, NewThread, Outcome, ThreadTarget};
 use model::token::Scope;
+use rooms::{ServerEdit, TextChange};
 use service::Fidelity;
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, used_token};
@@ -38,6 +39,13 @@ async fn viewers(world: &World, picture: &PictureName) -> String {
         }
     }
     names.join(" ")
+}
+
+/// Returns the proposals of a restricted design of Ada's and of an open one.
+async fn secret_and_open(world: &World) -> (ProposalId, ProposalId) {
+    let both = (world.draft_proposal().await, world.sent_proposal().await);
+    world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
+    both
 }
 
 /// Returns the uploader that the admin's list names.
@@ -83,13 +91,73 @@ async fn the_other_authors_see_the_picture_of_a_shared_answer(db: PgPool) {
 #[testkit::test]
 async fn a_picture_stays_in_a_restricted_design_until_its_writer_sends_it_in_an_open_one(db: PgPool) {
     let world = &World::new(db).await;
-    let (secret, open) = (world.draft_proposal().await, world.sent_proposal().await);
-    world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
+    let (secret, open) = secret_and_open(world).await;
     let picture = &upload(world, &world.ada).await;
     let thread = comment(world, &world.ada, open, picture, true).await;
     comment(world, &world.ada, secret, picture, false).await;
     assert_eq!(viewers(world, picture).await, "Ada");
     world.service.call(&world.ada, PublishDraft { thread }).await.unwrap();
+    assert_eq!(viewers(world, picture).await, EVERYONE);
+}
+
+#[testkit::test]
+async fn a_file_that_is_uploaded_for_two_comments_shows_in_both_although_the_restricted_one_is_first(db: PgPool) {
+    let world = &World::new(db).await;
+    let (secret, open) = secret_and_open(world).await;
+    upload(world, &world.ada).await;
+    let picture = &upload(world, &world.ada).await;
+    // Showing it again in the same design uses no second upload.
+    for _ in 0..2 {
+        comment(world, &world.ada, secret, picture, false).await;
+    }
+    comment(world, &world.cy, open, picture, false).await;
+    assert_eq!(viewers(world, picture).await, "Ada", "Cy had only the address");
+    comment(world, &world.ada, open, picture, false).await;
+    assert_eq!(viewers(world, picture).await, EVERYONE);
+}
+
+#[testkit::test]
+async fn an_upload_for_a_restricted_text_leaves_the_upload_for_an_open_comment(db: PgPool) {
+    let world = &World::new(db).await;
+    let (secret, open) = secret_and_open(world).await;
+    let picture = &upload(world, &world.ada).await;
+    world.service.add_picture(&world.ada, SLUG, FILE.to_vec(), Fidelity::Visual).await.unwrap();
+    world.write(&world.ada, secret, &markdown(picture)).await;
+    assert_eq!(viewers(world, picture).await, "Ada");
+    comment(world, &world.ada, open, picture, false).await;
+    assert_eq!(viewers(world, picture).await, EVERYONE);
+}
+
+#[testkit::test]
+async fn a_text_shows_the_picture_of_a_draft_comment_once_its_uploader_writes_it_there(db: PgPool) {
+    let world = &World::new(db).await;
+    let (proposal, picture) = (world.sent_proposal().await, &upload(world, &world.ada).await);
+    comment(world, &world.ada, proposal, picture, true).await;
+    let (text, other) = (format!("{TEXT}\n{}\n", markdown(picture)), PictureName { hash: [0; 32], ..picture.clone() });
+    world.write(&world.di, proposal, &text).await;
+    world.write(&world.ada, proposal, &format!("{text}\nMore.\n")).await;
+    world.send(proposal).await.unwrap();
+    assert_eq!(viewers(world, picture).await, "Ada", "Di had only the address, and Ada wrote other words");
+
+    // Only the hash differs between these two texts.
+    world.write(&world.di, proposal, &text.replace(&picture.url(), &other.url())).await;
+    world.write(&world.ada, proposal, &text).await;
+    assert_eq!(viewers(world, picture).await, EVERYONE);
+}
+
+#[testkit::test]
+async fn a_revision_shows_the_picture_whose_address_its_only_author_typed_in_pieces(db: PgPool) {
+    let world = &World::new(db).await;
+    let (proposal, picture) = (world.draft_proposal().await, &upload(world, &world.ada).await);
+    let text = format!("{TEXT}\n{}\n", markdown(picture));
+    let (start, end) = text.split_at(text.find("/pictures/").unwrap() + 40);
+    world.write(&world.ada, proposal, start).await;
+    let rest = render::TextEdit { at: u32::try_from(start.len()).unwrap(), delete: 0, insert: end.into() };
+    let update = rooms::lineage::edit(&world.service.rooms().read(proposal).await.unwrap().state, &[rest], 7).unwrap();
+    let edit = ServerEdit { account: Some(world.ada.account), cause: None, change: TextChange::Update(update) };
+    world.service.rooms().edit(proposal, edit).await.unwrap();
+    assert_eq!(viewers(world, picture).await, "Ada");
+    world.send(proposal).await.unwrap();
     assert_eq!(viewers(world, picture).await, EVERYONE);
 }
 

@@ -61,6 +61,24 @@ async fn the_text_pictures_and_restriction_arrive_and_the_old_design_leads_on(db
 }
 
 #[testkit::test]
+async fn a_picture_arrives_although_the_other_team_has_its_file_for_an_unsent_comment(db: PgPool) {
+    let world = World::new(db).await;
+    for (who, role) in [(&world.di, Role::Admin), (&world.bo, Role::Editor)] {
+        world.service.ensure_member(THERE, &who.email, role).await.unwrap();
+    }
+    world.service.add_comment_picture(&world.bo, THERE, PICTURE.into()).await.unwrap();
+    let picture = world.service.add_picture(&world.ada, SLUG, PICTURE.into(), Fidelity::Exact).await.unwrap();
+    let proposal = world.draft_proposal().await;
+    world.write(&world.ada, proposal, &format!("{TEXT}\n![Flow]({})\n", picture.url())).await;
+    world.send(proposal).await.unwrap();
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    assert!(world.service.get_picture(&world.eve, &picture.to_string()).await.is_err());
+    move_first(&world).await.unwrap();
+    assert!(world.service.get_picture(&world.eve, &picture.to_string()).await.is_ok());
+}
+
+#[testkit::test]
 async fn only_an_admin_of_both_moves_and_only_what_is_settled(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

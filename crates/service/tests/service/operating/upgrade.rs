@@ -176,3 +176,35 @@ async fn the_names_in_a_design_that_format_0073_moved_get_their_meaning_back(db:
         from carried_names join designs as moved on moved.id = design left join designs as meant on meant.id = target";
     assert_eq!(sqlx::query_scalar::<_, String>(names).fetch_all(&world.db).await.unwrap(), ["elsewhere2 d-1 payments1"]);
 }
+
+/// One picture in format 0085 for each mix of five facts, which are the bits of its size: the restricted D-1, the open D-2 or a deleted
+/// restricted design holds it, it is unsent, and a template has shown it. Bo has uploaded each, and Ada reads D-1.
+const HELD_PICTURES: &str = "
+    insert into designs (id, team, number, title, restricted, created_at, changed_at)
+    select gen_random_uuid(), team_of('payments'), number, 'Plan', number = 1, now(), now() from generate_series(1, 2) as number;
+    insert into readers (id, team, design, account)
+    select gen_random_uuid(), team, designs.id, accounts.id from designs, accounts where restricted and name = 'Ada';
+    insert into pictures (team, hash, media_type, width, height, size, brought_at, is_unsent, in_template)
+    select team_of('payments'), sha256(int4send(size)), 'image/png', 1, 1, size, now(), size & 8 > 0, size & 16 > 0
+    from generate_series(1, 32) as size;
+    insert into picture_holders (team, hash, design)
+    select pictures.team, hash, coalesce(designs.id, gen_random_uuid())
+    from pictures join unnest('{1,2,4}'::integer[]) as fact on size & fact > 0 left join designs on number = fact;
+    insert into picture_uploads (team, hash, account) select team, hash, id from pictures, accounts where name = 'Bo';
+";
+
+#[testkit::test(no_schema)]
+async fn the_pictures_of_format_0085_keep_their_readers(db: PgPool) {
+    db::MIGRATIONS.run_to(85, &db).await.unwrap();
+    let world = World::new(db).await;
+    sqlx::raw_sql(HELD_PICTURES).execute(&world.db).await.unwrap();
+    // As a process of that format asks, which keeps running.
+    let asked = "select concat_ws(' ', size, name, is_restricted_picture(team, hash),
+            sees_picture(team, hash, id) or sees_picture_in_answer(team, hash, id))
+        from pictures, accounts where name in ('Ada', 'Bo', 'Cy') order by size, name";
+    let before: Vec<String> = sqlx::query_scalar(asked).fetch_all(&world.db).await.unwrap();
+    assert_eq!(before[..3], ["1 Ada t t", "1 Bo t t", "1 Cy t f"]);
+
+    db::MIGRATIONS.run(&world.db).await.unwrap();
+    assert_eq!(sqlx::query_scalar::<_, String>(asked).fetch_all(&world.db).await.unwrap(), before);
+}
