@@ -8,6 +8,7 @@ mod deploy;
 mod differential;
 mod durable;
 mod feed;
+mod forged;
 mod frozen;
 mod hostile;
 mod ledger;

@@ -105,8 +105,8 @@ fn has_newer_snapshot(snapshots: &[Snapshot], seq: i64) -> bool {
     snapshots.iter().any(|snapshot| snapshot.seq > seq)
 }
 
-/// Checks that a snapshot reproduces its text hash. Valid edits always do. Forged edits with impossible neighbours may not, because their
-/// position depends on the order of arrival, which only the log records.
+/// Checks that a snapshot reproduces its text hash. Valid edits always do. A forged edit in the log may not, because its position
+/// depends on the order of arrival, which only the log records.
 async fn verify_snapshot(snapshot: Snapshot) -> Result<(Snapshot, Fingerprint), LogError> {
     // Decoding a large document is CPU work that would block other rooms.
     let work = spawn_blocking(move || {

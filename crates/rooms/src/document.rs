@@ -15,10 +15,16 @@ use yrs::{
     Transact, TransactionMut, Update,
 };
 
+pub use self::order::Forged;
+use self::order::Order;
 use super::AnchorRange;
 use super::event::{AnchorRanges, ResolvedRanges};
 use super::merge::normalise_ranges;
 use super::scan::{Deletes, ROOT, UpdateScan, scan};
+
+mod admission;
+mod order;
+mod sequence;
 
 /// The document has become unusable, or the bytes were invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -38,6 +44,8 @@ pub struct Document {
     /// An approximate upper bound on the encoded size in bytes.
     state_bound: usize,
     deletion: Deletion,
+    /// `None` until a peer inserts text, and while dormant.
+    order: Option<Result<Order, Forged>>,
 }
 
 /// The characters that edits have removed from the text. Those that arrived already deleted do not count.
@@ -95,7 +103,7 @@ impl Document {
     pub fn open<'a>(updates: impl IntoIterator<Item = &'a [u8]>) -> Result<Self, Damaged> {
         let doc = Some(new_doc(random_client()));
         let mut document =
-            Self { doc, encoded: None, clocks: HashMap::new(), text_bound: 0, state_bound: 0, deletion: Deletion::default() };
+            Self { doc, encoded: None, clocks: HashMap::new(), text_bound: 0, state_bound: 0, deletion: Deletion::default(), order: None };
         document.apply_all(updates)?;
         Ok(document)
     }
@@ -108,11 +116,20 @@ impl Document {
         }
         // The state contains the text, so its size bounds both.
         let (bound, clocks) = (state.len(), scan.new_clocks.iter().copied().collect());
-        Ok(Self { doc: None, encoded: Some(state.into()), clocks, text_bound: bound, state_bound: bound, deletion: Deletion::default() })
+        Ok(Self {
+            doc: None,
+            encoded: Some(state.into()),
+            clocks,
+            text_bound: bound,
+            state_bound: bound,
+            deletion: Deletion::default(),
+            order: None,
+        })
     }
 
     /// Applies updates from the log in order.
     pub fn apply_all<'a>(&mut self, updates: impl IntoIterator<Item = &'a [u8]>) -> Result<(), Damaged> {
+        self.order = None;
         let doc = self.live()?;
         for update in updates {
             apply(doc, update)?;
@@ -166,7 +183,7 @@ impl Document {
     pub fn make_dormant(&mut self) -> Result<(), Damaged> {
         if self.doc.is_some() {
             self.encoded()?;
-            self.doc = None;
+            (self.doc, self.order) = (None, None);
         }
         Ok(())
     }
@@ -191,18 +208,16 @@ impl Document {
         Ok(self.text_bound + inserted <= text_limit && self.state_bound + update <= state_limit)
     }
 
-    /// Applies an update that was scanned against [`Self::clock`] and has no missing dependencies.
+    /// Applies an update from the server or the log that was scanned against [`Self::clock`] and has no missing dependencies.
     pub fn apply(&mut self, update: &[u8], scan: &UpdateScan<'_>) -> Result<(), Damaged> {
+        if let Some(Ok(order)) = &mut self.order
+            && order.add(scan).is_err()
+        {
+            self.order = None;
+        }
         self.apply_edit(update, |_| ())?;
         self.record_change(update.len(), scan.inserted, &scan.new_clocks);
         Ok(())
-    }
-
-    /// Like [`Self::apply`], but returns only what changed. That is much smaller when a peer resends all of its deletions.
-    pub fn apply_difference(&mut self, update: &[u8], scan: &UpdateScan<'_>) -> Result<Vec<u8>, Damaged> {
-        let difference = self.apply_edit(update, TransactionMut::encode_update_v1)?;
-        self.record_change(difference.len(), scan.inserted, &scan.new_clocks);
-        Ok(difference)
     }
 
     /// Applies an update, notes what it deletes, and lets `read` look at its transaction.
@@ -225,7 +240,7 @@ impl Document {
         })?
     }
 
-    /// Returns what [`Self::apply`] and [`Self::apply_difference`] have deleted since the last call.
+    /// Returns what [`Self::apply`] and [`Self::admit`] have deleted since the last call.
     pub fn take_deletion(&mut self) -> Deletion {
         std::mem::take(&mut self.deletion)
     }

@@ -4,7 +4,7 @@
 //!
 //! 1. The editor draws the character, writes its Yjs update to IndexedDB, and sends the update to `/sync/{proposal}` as a numbered frame.
 //! 2. The socket checks size and rate. The room checks the sender's permission, and that the update is plain text and lacks no earlier
-//!    update. It then applies the update (`room/writing.rs`).
+//!    update. It then applies the update (`room/writing.rs`), unless it is forged (`document/order.rs`).
 //! 3. One committer appends the updates of all rooms to the log in one statement (`committer.rs`). A single keystroke is committed at once.
 //!    Under load, updates are batched.
 //! 4. The room sends the edit to the other peers, and tells the sender that it is saved (`room/committing.rs`). A peer that falls too far

@@ -16,6 +16,9 @@ const DELETED: u8 = 1;
 const STRING: u8 = 4;
 const SKIP: u8 = 10;
 
+/// A character's or a struct's client and clock.
+pub type Id = (u64, u32);
+
 /// The structs of one client in an update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientStructs<'a> {
@@ -24,10 +27,26 @@ pub struct ClientStructs<'a> {
     pub clock: u32,
     /// Clock after the last.
     pub end: u32,
+    /// The client's clock in the document.
+    pub known: u32,
     /// The number of structs.
     pub structs: u32,
     /// The encoded structs.
     pub bytes: &'a [u8],
+}
+
+impl ClientStructs<'_> {
+    /// Returns the structs that are text, deleted or not, each as its id, its length, and its left and right neighbour.
+    pub fn insertions(&self) -> impl Iterator<Item = (Id, u32, [Option<Id>; 2])> {
+        let (mut reader, mut clock) = (Reader::new(self.bytes), self.clock);
+        let items = std::iter::from_fn(move || {
+            let id = (self.client, clock);
+            let item = read_item(&mut reader, id).ok()?;
+            clock += item.length;
+            Some((id, item))
+        });
+        items.filter(|(_, item)| !matches!(item.info, GC | SKIP)).map(|(id, item)| (id, item.length, item.neighbours))
+    }
 }
 
 /// A client and its deleted clock ranges as `(first, length)`.
@@ -47,6 +66,8 @@ pub struct UpdateScan<'a> {
     pub has_forbidden_chars: bool,
     /// Whether it leaves a gap or depends on structs that neither the document nor the update has.
     pub has_missing: bool,
+    /// Whether it has skips, or structs of which the document has at least a part.
+    pub has_known: bool,
 }
 
 /// Scans an update against a document that has each client's structs below `known(client)`.
@@ -107,11 +128,12 @@ impl<'a> Scanner<'a> {
         for _ in 0..structs {
             let item = read_item(reader, (client, end))?;
             let next = end.checked_add(item.length).ok_or(Malformed)?;
-            if !item.skip && next > known_clock {
+            self.scan.has_known |= item.info == SKIP || end < known_clock;
+            if item.info != SKIP && next > known_clock {
                 self.scan.has_missing |= end > reach;
                 self.scan.inserted += item.text.len();
                 self.scan.has_forbidden_chars |= item.text.bytes().any(|byte| byte == b'\r' || byte == 0);
-                self.needs.extend(item.needs.into_iter().flatten());
+                self.needs.extend(item.neighbours.into_iter().flatten().map(|(client, clock)| (client, clock + 1)));
                 reach = reach.max(next);
             }
             end = next;
@@ -120,31 +142,39 @@ impl<'a> Scanner<'a> {
             self.scan.new_clocks.push((client, reach));
         }
         self.reach.insert(client, reach);
-        self.scan.sections.push(ClientStructs { client, clock, end, structs, bytes: &update[start..reader.position()] });
+        self.scan.sections.push(ClientStructs {
+            client,
+            clock,
+            end,
+            known: known_clock,
+            structs,
+            bytes: &update[start..reader.position()],
+        });
         Ok(())
     }
 }
 
 /// One struct.
 struct Item<'a> {
+    /// Its kind and flags.
+    info: u8,
     length: u32,
-    skip: bool,
     text: &'a str,
-    needs: [Option<(u64, u32)>; 2],
+    neighbours: [Option<Id>; 2],
 }
 
 /// Reads the struct at `id`.
-fn read_item<'a>(reader: &mut Reader<'a>, id: (u64, u32)) -> Result<Item<'a>, Malformed> {
+fn read_item<'a>(reader: &mut Reader<'a>, id: Id) -> Result<Item<'a>, Malformed> {
     let info = reader.byte()?;
-    let mut item = Item { length: 0, skip: info == SKIP, text: "", needs: [None, None] };
+    let mut item = Item { info, length: 0, text: "", neighbours: [None, None] };
     if info == GC || info == SKIP {
         item.length = reader.number_u32()?;
     } else {
         if info & 0x80 != 0 {
-            item.needs[0] = Some(read_origin(reader, id)?);
+            item.neighbours[0] = Some(read_origin(reader, id)?);
         }
         if info & 0x40 != 0 {
-            item.needs[1] = Some(read_origin(reader, id)?);
+            item.neighbours[1] = Some(read_origin(reader, id)?);
         }
         // A struct without neighbours names its parent, which must be the text. Map keys (0x20) are not allowed.
         if info & 0x20 != 0 || (info & 0xc0 == 0 && (reader.number()? != 1 || reader.text()? != ROOT)) {
@@ -162,11 +192,11 @@ fn read_item<'a>(reader: &mut Reader<'a>, id: (u64, u32)) -> Result<Item<'a>, Ma
     if item.length == 0 { Err(Malformed) } else { Ok(item) }
 }
 
-/// Reads a neighbour as a dependency. A neighbour from the same client must have an earlier clock.
-fn read_origin(reader: &mut Reader<'_>, id: (u64, u32)) -> Result<(u64, u32), Malformed> {
+/// Reads a neighbour. A neighbour from the same client must have an earlier clock.
+fn read_origin(reader: &mut Reader<'_>, id: Id) -> Result<Id, Malformed> {
     let (client, clock) = (reader.number()?, reader.number_u32()?);
-    if client == id.0 && clock >= id.1 {
+    if clock == u32::MAX || (client == id.0 && clock >= id.1) {
         return Err(Malformed);
     }
-    Ok((client, clock.checked_add(1).ok_or(Malformed)?))
+    Ok((client, clock))
 }

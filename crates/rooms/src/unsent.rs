@@ -39,7 +39,7 @@ pub fn preview(current: &CommittedText, update: &[u8], limits: &Limits) -> Resul
         return Err(PreviewError::TooLarge);
     }
     let missed = unseen_markers(&document, &scan);
-    document.apply(update, &scan)?;
+    document.admit(&update.to_vec().into(), &scan, false)?.map_err(|_| PreviewError::Damaged)?;
     document.clean()?;
     Ok(Preview { text: document.text()?, missed })
 }

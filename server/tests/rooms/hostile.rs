@@ -148,9 +148,10 @@ async fn a_dependency_cycle_leaves_no_trace(db: PgPool) {
     }
     circle.push(0);
     let mut eve = Client::open_synced(&server, &world, &world.ben).await;
-    eve.answers_step1 = false;
     eve.send_update(&circle).await;
-    eve.until(|eve| eve.step1_received == 2).await;
+    assert_eq!(eve.until_closed().await, 1007);
+    // If it does reach yrs, the room reloads its document.
+    assert!(world.store(circle).await.is_err());
     ada.until(|ada| ada.step1_received == 2).await;
     ada.wait_saved().await;
     assert_room_works(&world, &mut ada).await;
@@ -159,13 +160,9 @@ async fn a_dependency_cycle_leaves_no_trace(db: PgPool) {
 #[testkit::test]
 async fn a_log_whose_text_depends_on_row_order_is_never_compacted(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 2, ..test_limits() }).await;
-    let server = Server::start(&world).await;
-    let mut eve = Client::open_synced(&server, &world, &world.ben).await;
-    eve.send_update(&structs(5, 0, &[&text_in("content", "ledger ")])).await;
-    eve.until(|eve| eve.acked == eve.sent).await;
+    world.store(structs(5, 0, &[&text_in("content", "ledger ")])).await.unwrap();
     // After 5:5, before 5:4.
-    eve.send_update(&structs(6, 0, &[&[0xc4, 5, 5, 5, 4, 2, b'#', b' ']])).await;
-    eve.until(|eve| eve.acked == eve.sent).await;
+    world.store(structs(6, 0, &[&[0xc4, 5, 5, 5, 4, 2, b'#', b' ']])).await.unwrap();
     let text = world.text().await;
     let rows = world.log_rows().await;
     let world = world.restarted().await;

@@ -91,6 +91,11 @@ impl World {
         self.rooms.edit(self.document, edit).await
     }
 
+    /// Applies an update as the server's own, which is not checked for forgery.
+    pub async fn store(&self, update: Vec<u8>) -> Result<i64, rooms::RoomError> {
+        self.rooms.edit(self.document, ServerEdit { account: None, cause: None, change: TextChange::Update(update) }).await
+    }
+
     /// Sets the document's state in the database only.
     pub async fn set_state(&self, state: &str) {
         sqlx::query("update documents set state = $2 where id = $1").bind(self.document.0).bind(state).execute(&self.db).await.unwrap();

@@ -1,6 +1,7 @@
-// Real Yjs for differential.rs, one JSON request per line: generates a history from a seed, answers sync step 1 for a person, and verifies the
-// server's result. Bytes are base64. Usage: node differential.mjs
+// Real Yjs for differential.rs, one JSON request per line: generates a history from a seed, answers sync step 1 for a person, plays a session
+// with a forger, and verifies the server's result. Bytes are base64. Usage: node differential.mjs
 import { createInterface } from 'node:readline'
+import { session } from './forgeries.mjs'
 import { history, Y } from './histories.mjs'
 
 const base64 = bytes => Buffer.from(bytes).toString('base64')
@@ -8,6 +9,9 @@ const bytes = text => new Uint8Array(Buffer.from(text, 'base64'))
 
 /** The people of the current history. */
 let people = []
+
+/** Plays the next turn of the current session with a forger. */
+let nextTurn
 
 /** Lists the problems of a document that should read `text`. */
 function faults(name, doc, text) {
@@ -35,12 +39,26 @@ const answers = {
       text: whole.getText('content').toString(),
       clocks: base64(Y.encodeStateVector(whole)),
       pending: faults('Yjs itself', whole, whole.getText('content').toString()),
-      have: people.map(({ doc }) => base64(Y.encodeStateVector(doc))),
+      have: answers.have(),
     }
   },
   /** Answers a sync step 1. */
   ask({ by, have }) {
     return base64(Y.encodeStateAsUpdate(people[by].doc, bytes(have)))
+  },
+  /** Begins a session with a forger, and returns the clients of its honest people. */
+  begin(seed) {
+    ;({ people, nextTurn } = session(seed))
+    return people.map(({ doc }) => doc.clientID)
+  },
+  /** Takes the rows that the server has sent since the last turn, and returns the next updates for it. */
+  turn(rows) {
+    const { updates, honest } = nextTurn(rows.map(bytes))
+    return { updates: updates.map(base64), honest }
+  },
+  /** Returns each person's state vector. */
+  have() {
+    return people.map(({ doc }) => base64(Y.encodeStateVector(doc)))
   },
   /** Verifies the server's full states, its frames in the order it sent them, and its diff for each person. */
   judge({ text, wholes, frames, lacks }) {

@@ -23,7 +23,7 @@ export function shuffled(things, random) {
 }
 
 /** Creates a writer with their document and the set of updates they have received. */
-function person(by, client, random, sent) {
+export function person(by, client, random, sent) {
   const doc = new Y.Doc({ gc: random(4) > 0 })
   doc.clientID = client
   const text = doc.getText('content')
@@ -63,7 +63,7 @@ function receive(one, random, sent) {
 }
 
 /** Runs one random step. */
-function step(people, random, sent) {
+export function step(people, random, sent) {
   const one = people[random(people.length)]
   const what = random(20)
   if (what < 10) edit(one, random)

@@ -95,7 +95,7 @@ impl Room {
         Ok(if is_returned { EditAction::ApplyReturned } else { EditAction::Apply })
     }
 
-    /// Applies an edit and immediately removes any forbidden characters.
+    /// Applies an edit unless it is forged, and immediately removes any forbidden characters.
     fn accept(
         &mut self,
         peer: u64,
@@ -107,11 +107,10 @@ impl Room {
     ) -> Result<(), Damaged> {
         let Some(connection) = self.peers.get(&peer) else { return Ok(()) };
         let account = connection.identity.account;
-        let bytes = if is_step2 {
-            Bytes::from(self.document.apply_difference(update, scan)?)
-        } else {
-            self.document.apply(update, scan)?;
-            update.clone()
+        let Ok(bytes) = self.document.admit(update, scan, is_step2)? else {
+            tracing::warn!(document = %self.id, peer, bytes = update.len(), "received an insertion with impossible neighbours");
+            self.close(peer, CloseReason::MALFORMED);
+            return Ok(());
         };
         let row = (bytes != wire::EMPTY_UPDATE).then(|| self.peer_row(account, bytes, scan, is_returned));
         self.push_from_peer(peer, frame, row, is_step2);
