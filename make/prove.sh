@@ -110,7 +110,7 @@ prove histories random QUORUM_HISTORIES 10000 server random_history
 prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
 prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
-prove yjs random QUORUM_CASES 100000 server what_yjs_wrote
+prove yjs random QUORUM_CASES 100000 server rooms::differential::
 prove properties properties "$RANDOM"
 prove sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
 prove suggestions env SESSIONS="$((1500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions

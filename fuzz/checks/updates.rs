@@ -1,7 +1,7 @@
-//! Fuzz check that applies untrusted updates to one document as its room does: scan, apply, clean, encode, reload from the log, send.
-//! yrs may panic, which a room survives. It must not hang, keep a gap or leave a log that cannot be opened.
+//! Fuzz check that applies untrusted updates to one document as its room does: scan, admit, clean, encode, reload from the log, send.
+//! yrs may panic, which a room survives. It must not hang, keep a gap or leave a log that reads differently.
 
-use rooms::document::Document;
+use rooms::document::{Damaged, Document, Forged};
 use rooms::merge::merge;
 use rooms::scan::scan;
 use rooms::varint::Reader;
@@ -36,11 +36,14 @@ impl Room {
         {
             return;
         }
-        if self.document.apply(update, &scan).is_err() {
-            self.document = open(&self.rows);
-            return;
+        match self.document.admit(&update.to_vec().into(), &scan, false) {
+            Ok(Ok(row)) => self.rows.push(row.into()),
+            Ok(Err(Forged)) => return,
+            Err(Damaged) => {
+                self.document = open(&self.rows);
+                return;
+            }
         }
-        self.rows.push(update.to_vec());
         if scan.has_forbidden_chars
             && let Some(edit) = self.document.clean().expect("what was applied can be edited")
         {
@@ -58,23 +61,15 @@ impl Room {
         assert_eq!(reloaded.text().as_ref(), Ok(&text), "the log has another text");
         assert_eq!(reloaded.clocks(), self.document.clocks(), "the log has other clocks");
         let mut snapshot = open(&[state.to_vec()]);
-        assert_eq!(sorted_chars(&mut snapshot), sorted_chars(&mut self.document), "the snapshot has other letters");
+        assert_eq!(snapshot.text().as_ref(), Ok(&text), "the snapshot has another text");
         assert_eq!(snapshot.clocks(), self.document.clocks(), "the snapshot has other clocks");
         if let Some(merged) = merge(&self.rows) {
-            assert_eq!(sorted_chars(&mut open(&[merged])), sorted_chars(&mut self.document), "one frame of all shows other letters");
+            assert_eq!(open(&[merged]).text().as_ref(), Ok(&text), "one frame of all shows another text");
         }
         let mut behind = open(&self.rows[..self.rows.len() / 2]);
         let clocks: Vec<(u64, u32)> = behind.clocks().iter().map(|(client, clock)| (*client, *clock)).collect();
         let difference = self.document.difference(&clocks).expect("a difference");
         behind.apply_all([difference.as_ref()]).expect("a difference is what is missing");
-        assert_eq!(sorted_chars(&mut behind), sorted_chars(&mut self.document), "who was behind has other letters");
+        assert_eq!(behind.text().as_ref(), Ok(&text), "who was behind has another text");
     }
-}
-
-/// Returns the text's characters, sorted. A forged item (its right neighbour precedes its left) is placed by arrival order, in Yjs too.
-/// `server/tests/rooms/differential.rs` checks that valid edits have the same order everywhere.
-fn sorted_chars(document: &mut Document) -> Vec<char> {
-    let mut letters: Vec<char> = document.text().expect("a text").chars().collect();
-    letters.sort_unstable();
-    letters
 }
