@@ -1,4 +1,4 @@
--- The schema after migrations/0086_picture_readers.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0087_last_contributions.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -1467,7 +1467,8 @@ CREATE TABLE contributions (
     client bigint NOT NULL,
     account uuid NOT NULL,
     first_seq bigint NOT NULL,
-    first_at timestamp with time zone
+    first_at timestamp with time zone,
+    last_seq bigint
 )
 WITH (fillfactor='50');
 

@@ -35,3 +35,4 @@ pub mod trace;
 pub mod turns;
 pub mod unsubscribe;
 pub mod upgrade;
+mod writes;

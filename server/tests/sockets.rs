@@ -266,7 +266,7 @@ async fn a_token_opens_what_its_scope_and_team_allow_until_it_is_revoked(db: PgP
 }
 
 #[testkit::test]
-async fn an_editor_is_locked_before_a_merge_takes_its_later_edits_away(db: PgPool) {
+async fn a_merge_without_the_later_edits_leaves_an_editors_text_alone_and_refuses_the_next_key(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (service, ada, proposal) = (&fixture.server.service, fixture.ada.caller(), fixture.proposal);
     service.call(&ada, SendForReview::new(proposal, Vec::new())).await.unwrap();
@@ -284,8 +284,10 @@ async fn an_editor_is_locked_before_a_merge_takes_its_later_edits_away(db: PgPoo
     let mut editor = fixture.open_editor().await;
     editor.until(|editor| editor.text().contains("Later.")).await;
     service.call(&ada, MergeRevisionOnly::new(proposal, 1)).await.unwrap();
-    editor.until(|editor| editor.text() == TEXT).await;
-    assert_eq!(editor.refused.first().map(String::as_str), Some("held"));
+    editor.insert(0, "x").await;
+    editor.until(|editor| !editor.refused.is_empty()).await;
+    assert_eq!((editor.refused[0].as_str(), editor.text()), ("closed", format!("x{TEXT}\nLater.\n")));
+    assert_eq!(fixture.text().await, TEXT);
 }
 
 #[testkit::test]

@@ -36,7 +36,7 @@ pub enum AppError {
     /// 429: the caller hit a rate limit.
     #[error("Too many attempts. Try again in {seconds} seconds.")]
     TooMany { seconds: u32 },
-    /// 503: the database is unavailable or slow. Nothing was changed.
+    /// 503: the database is unavailable or slow. The message says whether anything may have been saved.
     #[error("{0}")]
     Unavailable(String),
     /// 500: a bug on our side, logged under the request id.

@@ -52,6 +52,7 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         next: None,
         left_out: None,
         moved_edits: None,
+        rest: None,
     }
 }
 

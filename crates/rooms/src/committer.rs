@@ -25,12 +25,12 @@ mod connection;
 mod heads;
 mod request;
 
-pub use request::{CommitOutcome, CommitRequest, PendingRow, RefusalReason};
+pub use request::{CommitOutcome, CommitRequest, PendingRow, RefusalReason, push_rows};
 
 /// The connection returns to the pool after this long without work, so that an idle process does not hold it.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The delay before retrying a batch that failed or found its documents locked.
-const RETRY_DELAY: Duration = Duration::from_millis(50);
+pub const RETRY_DELAY: Duration = Duration::from_millis(50);
 
 /// The task that writes to the log.
 pub struct Committer {

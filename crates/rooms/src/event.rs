@@ -1,5 +1,7 @@
 //! The events that a room handles.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use db::log::DocumentState;
 use model::ids::AccountId;
@@ -8,7 +10,7 @@ use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use super::peer::{CloseReason, PeerIdentity, SinkGuard};
-use super::{AnchorRange, CommittedText, RoomError, ServerEdit};
+use super::{AnchorRange, CommittedText, Riders, RoomError, ServerEdit};
 
 /// The channel for a room's response.
 pub type Reply<T> = oneshot::Sender<Result<T, RoomError>>;
@@ -33,7 +35,7 @@ pub enum RoomEvent {
     /// Requests the committed text.
     Read(Reply<CommittedText>),
     /// Requests a server edit.
-    Edit(ServerEdit, Reply<i64>),
+    Edit(ServerEdit, Option<Arc<dyn Riders>>, Reply<i64>),
     /// Requests the offsets of ranges.
     Resolve(Vec<AnchorRange>, Reply<(CommittedText, ResolvedRanges)>),
     /// Requests relative positions in the text at a seq. The reply is `None` if the text has changed since.
@@ -81,7 +83,7 @@ impl RoomEvent {
                 _ => CloseReason::TRY_LATER,
             }),
             Self::Read(reply) => drop(reply.send(Err(error.clone()))),
-            Self::Edit(_, reply) => drop(reply.send(Err(error.clone()))),
+            Self::Edit(_, _, reply) => drop(reply.send(Err(error.clone()))),
             Self::Resolve(_, reply) => drop(reply.send(Err(error.clone()))),
             Self::Anchor(_, _, reply) => drop(reply.send(Err(error.clone()))),
             Self::Frame(..) | Self::Leave(_) | Self::State(..) | Self::HeadAdvanced(_) | Self::Access(..) => {}

@@ -11,6 +11,8 @@
 //!    behind is disconnected.
 //! 5. Later, compaction replaces rows of the log with a snapshot (`compact.rs`).
 //!
+//! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`riders.rs`).
+//!
 //! The end of a writing session, a restore and a large deletion each save a checkpoint for the history.
 //!
 //! With several processes, each can have a room for the same document, and the log in PostgreSQL is the source of truth. The bus may lose,
@@ -21,10 +23,10 @@ use std::sync::{Arc, Mutex};
 
 use bus::Bus;
 use committer::Committer;
-use db::history::NewHistoryRow;
 use event::{JoinRequest, RoomEvent};
 use metrics::Metrics;
 use model::account::Caller;
+use model::error::AppError;
 use model::ids::{AccountId, ProposalId};
 use model::role::Permission;
 use model::token::Scope;
@@ -54,9 +56,11 @@ pub mod reconcile;
 mod registry;
 mod remote_changes;
 mod remote_message;
+mod riders;
 mod room;
 mod roster;
 pub mod scan;
+mod server_edit;
 mod session;
 pub mod token_bucket;
 mod trail;
@@ -70,6 +74,8 @@ pub use limits::Limits;
 pub use model::anchor::AnchorRange;
 pub use peer::{CloseReason, Peer, PeerIdentity, PeerSink};
 pub use reconcile::IncomingVersion;
+pub use riders::{PendingEdit, Riders};
+pub use server_edit::{RangeReplacement, ServerEdit, TextChange};
 
 /// The limit on concurrent checkpoint and snapshot writes, because each holds a copy of its document.
 const MAX_CONCURRENT_SAVES: usize = 2;
@@ -88,42 +94,6 @@ pub struct CommittedText {
     pub state: Vec<u8>,
 }
 
-/// An edit made by the server, which takes the same path as a peer's edit.
-#[derive(Clone, Debug)]
-pub struct ServerEdit {
-    /// The requesting account, which becomes an author. `None` for Quorum itself, as when a merged version is applied.
-    pub account: Option<AccountId>,
-    /// An idempotency key. Edits with the same cause are applied only once.
-    pub cause: Option<String>,
-    pub change: TextChange,
-}
-
-/// What a server edit does.
-#[derive(Clone, Debug)]
-pub enum TextChange {
-    /// Replaces the text, using word-level edits.
-    Text(String),
-    /// Like `Text`, but also saves the previous text as a checkpoint and writes the history entry, in the same transaction.
-    Restore(String, NewHistoryRow),
-    /// Replaces the text in all of these ranges, or in none of them.
-    Replace(Vec<RangeReplacement>),
-    /// Makes the changes from `base` to `text`, and keeps those that others have made since `base`. It is outdated if they conflict.
-    Merge { base: String, text: String },
-    /// Applies a Yjs update.
-    Update(Vec<u8>),
-    /// Merges an accepted version into the text. The proposal's new base and any conflicts are stored in the same transaction.
-    Version(IncomingVersion),
-}
-
-/// A replacement for one range of the text.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RangeReplacement {
-    pub range: AnchorRange,
-    /// The text that the range must contain. If empty, the whole document must be empty.
-    pub original: String,
-    pub replacement: String,
-}
-
 /// Why a request to a room failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RoomError {
@@ -138,9 +108,18 @@ pub enum RoomError {
     Outdated,
     #[error("the document exceeds the size limit")]
     TooLarge,
-    /// The log cannot be read or written right now.
+    /// The log cannot be read or written right now. Nothing was changed.
     #[error("the database is unavailable")]
     Unavailable,
+    /// The edit is on its way to the log, which has not confirmed the edit in time.
+    #[error("the edit may or may not be saved")]
+    Unconfirmed,
+    /// The room dropped the edit together with an earlier edit that was refused. Nothing was changed.
+    #[error("the edit was dropped")]
+    Dropped,
+    /// The edit's riders refused the edit.
+    #[error(transparent)]
+    Refused(AppError),
     /// The stored bytes cannot be decoded. Nothing was overwritten.
     #[error("the stored document is damaged")]
     Damaged,
@@ -195,19 +174,9 @@ impl Rooms {
         rooms
     }
 
-    /// Returns the text once everything received so far is committed.
+    /// Returns the text once everything received so far is committed. A merged proposal's text is the revision that was merged.
     pub async fn read(&self, document: ProposalId) -> Result<CommittedText, RoomError> {
         self.request(document, RoomEvent::Read).await
-    }
-
-    /// Applies a server edit and returns its seq. If its cause was already applied, returns the earlier seq.
-    pub async fn edit(&self, document: ProposalId, edit: ServerEdit) -> Result<i64, RoomError> {
-        if let Some(cause) = &edit.cause
-            && let Some(seq) = db::log::find_seq_by_cause(&self.0.db, document, cause).await.map_err(|_| RoomError::Unavailable)?
-        {
-            return Ok(seq);
-        }
-        self.request(document, |reply| RoomEvent::Edit(edit, reply)).await
     }
 
     /// Resolves ranges to UTF-16 offsets and returns them with the text they refer to. A range is `None` if either end does not resolve.

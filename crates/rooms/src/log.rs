@@ -225,6 +225,14 @@ pub enum InitialContent<'a> {
         client: u64,
         account: AccountId,
     },
+    /// The same for a change that was written in another proposal. Its `writer` need not be allowed to write any more.
+    Moved {
+        state: &'a [u8],
+        update: &'a [u8],
+        client: u64,
+        /// `None` unless one person is known to have written all of the change.
+        writer: Option<AccountId>,
+    },
 }
 
 /// Creates the log of a new proposal in the caller's transaction. The proposal's row must exist.
@@ -242,7 +250,11 @@ pub async fn create(
         InitialContent::Written(state, account) => attribute(db, document, state, account, at).await,
         InitialContent::Changed { state, update, client, account } => {
             fork(db, document, state, at).await?;
-            append_first_row(db, document, update, &[client], account, at).await
+            append_first_row(db, document, update, Some(account), &[(client, account)], at).await
+        }
+        InitialContent::Moved { state, update, client, writer } => {
+            fork(db, document, state, at).await?;
+            append_first_row(db, document, update, None, writer.map(|writer| (client, writer)).as_slice(), at).await
         }
     }
 }
@@ -255,7 +267,8 @@ pub async fn attribute(
     account: AccountId,
     at: OffsetDateTime,
 ) -> Result<(), LogError> {
-    append_first_row(db, document, state, &lineage::clients(state)?, account, at).await
+    let claims: Vec<_> = lineage::clients(state)?.into_iter().map(|client| (client, account)).collect();
+    append_first_row(db, document, state, Some(account), &claims, at).await
 }
 
 /// Stores the initial state as a snapshot rather than a row, so that it has no author.
@@ -264,20 +277,20 @@ async fn fork(db: &mut PgConnection, document: ProposalId, state: &[u8], at: Off
     Ok(db::log::insert_snapshot(db, document, &snapshot, at).await?)
 }
 
-/// Appends a document's first update with `account` as its author.
+/// Appends a document's first update, if `account` may write, and gives Yjs clients their owners.
 async fn append_first_row(
     db: &mut PgConnection,
     document: ProposalId,
     update: &[u8],
-    clients: &[u64],
-    account: AccountId,
+    account: Option<AccountId>,
+    claims: &[(u64, AccountId)],
     at: OffsetDateTime,
 ) -> Result<(), LogError> {
     let mut batch = Batch::default();
     batch.documents.push(document.0);
-    batch.push_row(document, update, Some(account), true, None, None);
-    for client in clients {
-        batch.push_claim(document, *client, account);
+    batch.push_row(document, update, account, true, None, None);
+    for (client, owner) in claims {
+        batch.push_claim(document, *client, *owner);
     }
     match db::log::append(db, &batch, at).await?.as_slice() {
         [AppendOutcome { head: Some(1), .. }] => Ok(()),

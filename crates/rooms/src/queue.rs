@@ -10,7 +10,7 @@ use tokio::time::Instant;
 
 use super::committer::PendingRow;
 use super::event::{Reply, ResolvedRanges};
-use super::{AnchorRange, CommittedText};
+use super::{AnchorRange, CommittedText, RoomError};
 
 /// A room's row and byte limits per batch. The backlog after an outage is split, so that no batch counts as a slow commit.
 const MAX_BATCH_ROWS: usize = 2_000;
@@ -41,6 +41,17 @@ impl QueueEntry {
     /// Returns the bytes it holds in memory.
     pub fn size(&self) -> usize {
         self.row.as_ref().map_or(0, |row| row.bytes.len() + row.replaced_text.as_ref().map_or(0, |before| before.text.len()))
+    }
+
+    pub fn has_riders(&self) -> bool {
+        self.row.as_ref().is_some_and(|row| row.riders.is_some())
+    }
+
+    /// Answers the requests that wait for its seq.
+    pub fn answer(&mut self, result: &Result<i64, RoomError>) {
+        for reply in self.replies.drain(..) {
+            let _ = reply.send(result.clone());
+        }
     }
 
     /// Returns the author, or `None` for the server.
@@ -83,6 +94,16 @@ impl EditQueue {
         self.waiting.is_empty() && self.in_flight.is_empty()
     }
 
+    /// Returns whether an uncommitted edit has riders.
+    pub fn has_riders(&self) -> bool {
+        self.in_flight.iter().chain(&self.waiting).any(QueueEntry::has_riders)
+    }
+
+    /// Answers the requests for the entries that are being committed.
+    pub fn answer_in_flight(&mut self, result: &Result<i64, RoomError>) {
+        self.in_flight.iter_mut().for_each(|entry| entry.answer(result));
+    }
+
     /// Returns whether no response is waiting for a commit.
     pub fn has_no_deferred(&self) -> bool {
         self.deferred.is_empty()
@@ -123,13 +144,15 @@ impl EditQueue {
         self.in_flight.iter_mut().chain(&mut self.waiting)
     }
 
-    /// Marks the next batch of entries as in flight and returns its rows, which may be empty.
+    /// Marks the next batch of entries as in flight and returns its rows, which may be empty. An entry with riders is a batch of its own.
     pub fn start_batch(&mut self) -> Vec<PendingRow> {
         let (mut rows, mut bytes) = (Vec::new(), 0);
         // A repair is committed together with the edit that it repairs.
         let is_merge = |entry: &QueueEntry| entry.row.as_ref().is_some_and(|row| row.merge.is_some());
         while (rows.len() < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES) || self.waiting.front().is_some_and(is_merge) {
-            let Some(entry) = self.waiting.pop_front() else { break };
+            let first = self.in_flight.first();
+            let joins = |entry: &mut QueueEntry| first.is_none_or(|first| !first.has_riders() && !entry.has_riders());
+            let Some(entry) = self.waiting.pop_front_if(joins) else { break };
             bytes += entry.size();
             rows.extend(entry.row.clone());
             self.in_flight.push(entry);

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use audience::Audience;
 use db::log::DocumentState;
 use deletions::Deletions;
+use final_text::FinalText;
 use model::ids::ProposalId;
 use ownership::Ownership;
 use remote::RemoteRooms;
@@ -31,6 +32,7 @@ use super::{RoomError, Rooms, log, wire};
 mod audience;
 mod committing;
 mod deletions;
+mod final_text;
 mod maintenance;
 mod merging;
 mod ownership;
@@ -54,6 +56,8 @@ pub(super) struct Room {
     state: DocumentState,
     /// When the database was asked for the latest state that was reported.
     state_asked_at: Option<Instant>,
+    /// What a closed document reads as, once somebody has asked.
+    final_text: Option<FinalText>,
     owners: Ownership,
     /// The seq of each cause that was applied while the room was open.
     applied_causes: HashMap<String, i64>,
@@ -130,6 +134,7 @@ impl Room {
             document: loaded.document,
             seq: loaded.head.seq,
             state: loaded.head.state,
+            final_text: None,
             owners,
             applied_causes: HashMap::new(),
             peers: HashMap::new(),
@@ -207,6 +212,9 @@ impl Room {
 
     async fn handle(&mut self, event: RoomEvent) {
         let result = match event {
+            RoomEvent::Read(_) | RoomEvent::Resolve(..) | RoomEvent::Anchor(..) if self.state == DocumentState::Closed => {
+                Box::pin(self.answer_from_final_text(event)).await
+            }
             RoomEvent::Join(join) => {
                 self.join(join);
                 Ok(())
@@ -221,7 +229,7 @@ impl Room {
                 Ok(())
             }
             RoomEvent::Read(reply) => self.read(reply),
-            RoomEvent::Edit(edit, reply) => self.edit(edit, reply).await,
+            RoomEvent::Edit(edit, riders, reply) => self.edit(edit, riders, reply).await,
             RoomEvent::Resolve(ranges, reply) => self.resolve(ranges, reply),
             RoomEvent::Anchor(seq, offsets, reply) => self.anchor(seq, &offsets, reply),
             RoomEvent::State(state, asked_at, reply) => {
@@ -261,7 +269,8 @@ impl Room {
         if let Some(local_changes) = local_changes {
             self.remote.publish(&RemoteMessage::Presence(local_changes.into()));
         }
-        if self.announced_degraded {
+        // A peer that waits for its sync response is left out of broadcasts, and would never get these edits.
+        if self.shows_uncommitted() && self.queue.waiting_peers().next().is_none() {
             self.broadcast_uncommitted();
         }
         self.submit_batch();
@@ -279,6 +288,9 @@ impl Room {
         for (_, connection) in self.peers.drain() {
             self.shared.metrics.peers.dec();
             connection.close(close);
+        }
+        if self.pending_commit.is_some() {
+            self.queue.answer_in_flight(&Err(RoomError::Unconfirmed));
         }
         let (entries, deferred) = self.queue.take_all();
         self.release_memory(&entries);

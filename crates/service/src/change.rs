@@ -1,10 +1,10 @@
 //! The one way to write: a use case begins a [`Change`], applies its rule, and commits.
 //!
 //! Beginning takes the locks and reads the caller's role and the state again (`begin`). Committing writes the history, the jobs and the
-//! audit log, and then updates rooms, sockets and open pages. A change that is dropped is rolled back, and nobody hears of it.
+//! audit log, and then updates rooms, sockets and open pages, and starts sending the e-mails. A change that is dropped is rolled back, and nobody hears of it.
 //!
-//! Edits of a live text go through its room instead, and the log checks role and state as it appends them. Bookkeeping such as rate limits
-//! needs no role, and no [`Writer`].
+//! A use case that edits a live text hands its rows to the room with the edit, and one change commits both (`edit`). Typing needs no change,
+//! because the log checks role and state as it appends. Bookkeeping such as rate limits needs no role, and no [`Writer`].
 //!
 //! The caller's membership stays locked until the commit. So a removal from the team either waits for a running write, or comes first and
 //! the write is refused.
@@ -14,15 +14,20 @@ use db::Writer;
 use db::security_events::NewSecurityEvent;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use time::OffsetDateTime;
+use uuid::Uuid;
 
 use super::access::Grant;
 use super::jobs::Job;
 use super::{Actor, Result, Service};
 use crate::library::history::{Event, Subject};
+use crate::notifications::outgoing_mail::Letter;
 use crate::operating::{audit, security_events};
 
 mod begin;
+pub(crate) mod edit;
+mod mail;
 mod notify;
+pub(crate) mod request;
 
 /// The author of a change that needs no role in a team: a job, the command line, or a person managing their own account.
 pub(super) struct NoRole;
@@ -56,6 +61,8 @@ struct Effects {
     rooms: Vec<ProposalId>,
     access: Vec<AccountId>,
     hints: Vec<Hint>,
+    /// The stored e-mails, whose first attempts wait for the commit.
+    mail: Vec<(Uuid, Letter)>,
 }
 
 impl Change {
@@ -176,6 +183,7 @@ impl<By> Change<By> {
             audit::append(&mut self, event, effects.played_by).await?;
         }
         let Self { tx, service, .. } = self;
+        request::note_commit();
         tx.commit().await?;
 
         lines.iter().for_each(security_events::write_line);
@@ -188,6 +196,9 @@ impl<By> Change<By> {
         }
         for hint in effects.hints {
             service.bus.publish(hint);
+        }
+        for (id, letter) in effects.mail {
+            service.start_mail(id, letter);
         }
         Ok(())
     }

@@ -7,6 +7,8 @@ use rooms::RoomError;
 use rooms::document::Damaged;
 use rooms::log::LogError;
 
+use crate::may_have_saved;
+
 /// Why a use case failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(transparent)]
@@ -53,7 +55,16 @@ impl Error {
     }
 
     fn database_unavailable() -> Self {
+        if may_have_saved() {
+            return Self::unconfirmed();
+        }
         Self::unavailable("The database cannot be reached. Nothing was changed. Try again in a moment.")
+    }
+
+    fn unconfirmed() -> Self {
+        Self::unavailable(
+            "The database did not answer in time, so your change may or may not be saved. Check it, or try again in a moment.",
+        )
     }
 }
 
@@ -118,7 +129,9 @@ impl From<RoomError> for Error {
                 Self::conflict("outdated", "That passage has been edited in the meantime. Nothing was changed. Read it again.")
             }
             RoomError::TooLarge => Self::too_large("The text would exceed 10 MB. Nothing was changed."),
-            RoomError::Unavailable => Self::database_unavailable(),
+            RoomError::Unavailable | RoomError::Dropped => Self::database_unavailable(),
+            RoomError::Unconfirmed => Self::unconfirmed(),
+            RoomError::Refused(error) => Self(error),
             RoomError::Damaged => Self::internal(&error),
         }
     }

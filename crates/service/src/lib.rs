@@ -29,6 +29,7 @@ pub mod signing_in;
 pub mod writing;
 
 pub use blocking::run_request;
+pub use change::request::{may_have_saved, watch_commits};
 pub use error::{Error, Result};
 pub use handle::Handle;
 pub use integrations::{Integrations, explain_missing_key};

@@ -13,7 +13,7 @@ use tower_http::trace::TraceLayer;
 use super::state::AppState;
 use super::{
     assets, body, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc, security,
-    session, shared, sockets, trace, turns, unsubscribe,
+    session, shared, sockets, trace, turns, unsubscribe, writes,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
@@ -58,7 +58,8 @@ fn token_routes(state: &AppState) -> Router<AppState> {
         .layer(with(state.clone(), security::same_origin))
         .layer(from_fn(body::limit));
     let rest = rest::routes(state);
-    let for_tools = rest.clone().layer(from_fn(turns::hold)).layer(from_fn(body::limit)).with_state(state.clone());
+    let for_tools = rest.clone().layer(from_fn(turns::hold)).layer(from_fn(body::limit));
+    let for_tools = for_tools.layer(with(state.clone(), writes::run_to_end)).with_state(state.clone());
     rest.merge(mcp::routes(for_tools)).merge(shared::routes()).layer(before.layer(from_fn(turns::hold)))
 }
 
@@ -81,7 +82,8 @@ pub fn router(state: AppState) -> Router {
                     TraceLayer::new_for_http().make_span_with(trace::span).on_request(()).on_response(trace::log_response).on_failure(()),
                 )
                 .layer(with(state.clone(), security::headers))
-                .layer(CatchPanicLayer::custom(error::handle_panic)),
+                .layer(CatchPanicLayer::custom(error::handle_panic))
+                .layer(with(state.clone(), writes::run_to_end)),
         )
         .with_state(state)
 }

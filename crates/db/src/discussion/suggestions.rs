@@ -12,12 +12,6 @@ use uuid::Uuid;
 use crate::Writer;
 use crate::decode::{parse_enum, person};
 
-/// The prefix of a suggestion's cause in the log.
-const CAUSE_PREFIX: &str = "suggestion ";
-
-/// Ends the cause of an acceptance that leaves the thread open.
-const UNRESOLVED_SUFFIX: &str = " unresolved";
-
 /// One replacement in a suggestion. Drafts store it as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EditRow {
@@ -40,9 +34,9 @@ pub struct SuggestionRow {
 }
 
 impl SuggestionRow {
-    /// Returns the cause of the log entry that applies this suggestion.
-    pub fn cause(&self, resolves: bool) -> String {
-        format!("{CAUSE_PREFIX}{} {}{}", self.thread, self.edition, if resolves { "" } else { UNRESOLVED_SUFFIX })
+    /// Returns the cause of the log entry that applies this suggestion. The timeline and the feed read the thread from the stored cause.
+    pub fn cause(&self) -> String {
+        format!("suggestion {} {}", self.thread, self.edition)
     }
 }
 
@@ -221,36 +215,8 @@ pub async fn count_open_by_account(db: impl PgExecutor<'_>, proposal: ProposalId
     .await
 }
 
-/// Sets a suggestion's state. Acceptance is recorded by the append that applies it instead.
+/// Sets a suggestion's state.
 pub async fn update_state(db: &mut Writer, thread: ThreadId, state: SuggestionState) -> sqlx::Result<()> {
     sqlx::query!("update suggestions set state = $2 where thread = $1", thread.0, state.as_str()).execute(&mut **db).await?;
     Ok(())
-}
-
-/// Returns the causes whose suggestions can no longer be applied, and locks the open suggestions until the transaction ends.
-pub async fn find_stale_causes(db: &mut PgConnection, causes: &[Option<String>]) -> sqlx::Result<Vec<String>> {
-    let candidates: Vec<&String> = causes.iter().flatten().filter(|cause| cause.starts_with(CAUSE_PREFIX)).collect();
-    if candidates.is_empty() {
-        return Ok(Vec::new());
-    }
-    let threads: Vec<Uuid> = candidates.iter().filter_map(|cause| parse_thread_id(cause)).collect();
-    let applicable = sqlx::query_scalar!(
-        r#"
-        select concat('suggestion ', thread, ' ', edition) as "cause!"
-        from suggestions
-        where thread = any($1) and state = 'open'
-        order by thread
-        for update
-        "#,
-        &threads,
-    )
-    .fetch_all(db)
-    .await?;
-    let is_stale = |cause: &&String| applicable.iter().all(|open| open != cause.trim_end_matches(UNRESOLVED_SUFFIX));
-    Ok(candidates.into_iter().filter(is_stale).cloned().collect())
-}
-
-/// Extracts the thread id from a suggestion's cause.
-fn parse_thread_id(cause: &str) -> Option<Uuid> {
-    cause.strip_prefix(CAUSE_PREFIX)?.split(' ').next()?.parse().ok()
 }

@@ -10,9 +10,11 @@ use time::{Date, OffsetDateTime};
 
 use crate::Writer;
 
+mod later;
 mod list;
 mod turns;
 
+pub use later::{LaterRow, list_after, move_to_proposal};
 pub use list::{count_open, filter_orphaned, list_by_ids, list_by_proposal};
 pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};
 

@@ -67,7 +67,14 @@ pub async fn list_writing_tokens(db: impl PgExecutor<'_>, proposal: ProposalId) 
         select history.account as "account!", string_agg(distinct history.via, ' and ') as "via!"
         from proposals join history on history.design = proposals.design
         where proposals.id = $1 and history.via is not null and history.account is not null
-            and (history.proposal = $1 and history.verb = 'edited' or proposals.number = 1 and history.verb = 'imported')
+            and (history.proposal = $1 and history.verb = 'edited' or proposals.number = 1 and history.verb = 'imported'
+                -- the edits that a merge left out, with which the proposal began
+                or history.verb = 'edited' and history.at > (
+                    select revisions.created_at from decisions
+                    join revisions on revisions.proposal = decisions.proposal and revisions.number = decisions.revision
+                    where decisions.design = proposals.design and decisions.version = proposals.left_out_of
+                        and decisions.proposal = history.proposal
+                ))
         group by history.account
         union
         select contributions.account, loaders.name

@@ -46,17 +46,21 @@ pub async fn list_responsible(db: impl PgExecutor<'_>, proposal: ProposalId, seq
     Ok(query.fetch_all(db).await?.into_iter().map(AccountId).collect())
 }
 
-/// Lists who has changed the text or a picture since a revision, the first writer first. Where the log has been compacted since, everybody
-/// from those writing sessions counts, because a missing author could approve their own words.
+/// Lists who has changed the text or a picture since a revision, in an editor or in git, the first writer first. Where the log has been
+/// compacted since, everybody from those writing sessions counts, because a missing author could approve their own words.
 pub async fn list_since(db: impl PgExecutor<'_>, proposal: ProposalId, revision: i32) -> sqlx::Result<Vec<AccountId>> {
     let query = sqlx::query_scalar!(
         r#"
         select accounts.id as "id!"
         from revisions as sent
         cross join lateral (
-            select account, at from updates where document = $1 and seq > sent.seq
+            select account, at from updates
+            where document = $1 and seq > sent.seq
+                -- whoever sent an edit back after a restore need not have written the edit
+                and seq not in (select seq from returned_edits where document = $1 and outsiders is null)
             union all
-            select account, first_at from contributions where document = $1 and first_seq > sent.seq
+            select account, case when first_seq > sent.seq then first_at end from contributions
+            where document = $1 and greatest(first_seq, last_seq) > sent.seq
             union all
             select account, at from history where proposal = $1 and verb = 'picture' and at > sent.created_at
             union all
@@ -74,14 +78,15 @@ pub async fn list_since(db: impl PgExecutor<'_>, proposal: ProposalId, revision:
     Ok(query.fetch_all(db).await?.into_iter().map(AccountId).collect())
 }
 
-/// Makes these distinct accounts authors from the document's head on, for a change that is not in its log.
+/// Records that these accounts wrote at the document's head, although the log does not name them there.
 pub async fn insert(db: &mut Writer, document: ProposalId, authors: &[AccountId], at: OffsetDateTime) -> sqlx::Result<()> {
     let (accounts, clients): (Vec<_>, Vec<_>) = authors.iter().map(|author| (author.0, deletion_client(*author).cast_signed())).unzip();
     sqlx::query!(
         "
         insert into contributions (document, client, account, first_seq, first_at)
-        select $1, client, account, (select head from logs where id = $1), $4 from unnest($2::uuid[], $3::bigint[]) as authors (account, client)
-        on conflict do nothing
+        select $1, client, account, (select head from logs where id = $1), $4
+        from (select distinct * from unnest($2::uuid[], $3::bigint[]) as given (account, client)) as authors
+        on conflict (document, client) do update set last_seq = excluded.first_seq
         ",
         document.0,
         &accounts,

@@ -138,6 +138,38 @@ pub async fn list_client_owners(db: impl PgExecutor<'_>, document: ProposalId) -
     Ok(rows.into_iter().map(|row| (row.client.cast_unsigned(), AccountId(row.account))).collect())
 }
 
+/// Counts the edits whose cause begins with `prefix`, and returns when the last of them was appended.
+pub async fn count_causes(db: impl PgExecutor<'_>, document: ProposalId, prefix: &str) -> sqlx::Result<(i64, Option<OffsetDateTime>)> {
+    let query = sqlx::query!(
+        r#"select count(*) as "count!", max(at) as last from landed where document = $1 and starts_with(cause, $2)"#,
+        document.0,
+        prefix,
+    );
+    query.fetch_one(db).await.map(|row| (row.count, row.last))
+}
+
+/// The revision that a proposal was merged with.
+pub struct MergedRevision {
+    pub text: String,
+    pub state: Vec<u8>,
+    pub seq: i64,
+}
+
+/// Returns the merged revision of a document whose log goes on after that revision.
+pub async fn find_merged_before_head(db: impl PgExecutor<'_>, document: ProposalId) -> sqlx::Result<Option<MergedRevision>> {
+    let query = sqlx::query_as!(
+        MergedRevision,
+        "
+        select revisions.text, revisions.state, revisions.seq
+        from decisions
+        join revisions on revisions.proposal = decisions.proposal and revisions.number = decisions.revision
+        where decisions.proposal = $1 and revisions.seq < head($1)
+        ",
+        document.0,
+    );
+    query.fetch_optional(db).await
+}
+
 /// Returns the seq at which the edit with this cause was appended.
 pub async fn find_seq_by_cause(db: impl PgExecutor<'_>, document: ProposalId, cause: &str) -> sqlx::Result<Option<i64>> {
     sqlx::query_scalar!("select seq from landed where document = $1 and cause = $2", document.0, cause).fetch_optional(db).await
@@ -181,9 +213,26 @@ pub async fn insert_snapshot(db: impl PgExecutor<'_>, document: ProposalId, snap
     Ok(())
 }
 
-/// Deletes the updates and older snapshots that a verified snapshot covers. Contributions and applied causes remain.
+/// Deletes the updates and older snapshots that a verified snapshot covers. Applied causes remain, and so do contributions, which take
+/// over when each account last wrote.
 pub async fn delete_compacted(db: &mut PgConnection, document: ProposalId, seq: i64) -> sqlx::Result<()> {
-    sqlx::query!("delete from updates where document = $1 and seq <= $2", document.0, seq).execute(&mut *db).await?;
+    sqlx::query!(
+        "
+        with deleted as (delete from updates where document = $1 and seq <= $2 returning account, seq)
+        update contributions set last_seq = greatest(last_seq, written.seq)
+        from (
+            select account, max(seq) as seq from deleted
+            -- whoever sent an edit back after a restore need not have written the edit
+            where seq not in (select seq from returned_edits where document = $1 and outsiders is null)
+            group by account
+        ) as written
+        where document = $1 and client = (select max(client) from contributions where document = $1 and account = written.account)
+        ",
+        document.0,
+        seq,
+    )
+    .execute(&mut *db)
+    .await?;
     sqlx::query!("delete from snapshots where document = $1 and seq < $2", document.0, seq).execute(&mut *db).await?;
     Ok(())
 }

@@ -4,6 +4,7 @@ use model::account::Person;
 use model::ids::{AccountId, ProposalId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
+use uuid::Uuid;
 
 use crate::Writer;
 use crate::decode::person;
@@ -66,6 +67,42 @@ pub async fn insert_outsiders(db: &mut Writer, document: ProposalId, names: &[St
     Ok(())
 }
 
+/// What is known of edits that have no authors yet: who sent them back, or who wrote their file.
+pub struct UnnamedEdits {
+    account: Option<Uuid>,
+    outsiders: Option<Vec<String>>,
+}
+
+/// Removes the marks of the edits after `seq` that have no authors yet, and returns them.
+pub async fn take_unnamed(db: &mut Writer, document: ProposalId, seq: i64) -> sqlx::Result<Vec<UnnamedEdits>> {
+    let query = sqlx::query_as!(
+        UnnamedEdits,
+        "
+        with taken as (delete from returned_edits where document = $1 and seq > $2 and not named returning account, outsiders)
+        select distinct account, outsiders from taken
+        ",
+        document.0,
+        seq,
+    );
+    query.fetch_all(&mut **db).await
+}
+
+/// Gives these marks to a document's first edit. Each mark needs a seq of its own, so the marks count down from that edit's.
+pub async fn insert_unnamed(db: &mut Writer, document: ProposalId, marks: &[UnnamedEdits]) -> sqlx::Result<()> {
+    for (seq, UnnamedEdits { account, outsiders }) in (i64::MIN..=1).rev().zip(marks) {
+        sqlx::query!(
+            "insert into returned_edits (document, seq, account, clients, outsiders) values ($1, $2, $3, '{}', $4)",
+            document.0,
+            seq,
+            *account,
+            outsiders.as_deref(),
+        )
+        .execute(&mut **db)
+        .await?;
+    }
+    Ok(())
+}
+
 /// Someone whose browser sent back edits that have no authors yet, or the people who wrote a file.
 #[derive(Clone, Debug)]
 pub struct Sender {
@@ -99,11 +136,12 @@ pub async fn name_authors(
             update returned_edits set named = true where document = $1 and seq <= $2 and not named returning seq
         ),
         contributed as (
-            insert into contributions as known (document, client, account, first_seq, first_at)
-            select $1, authors.client, authors.account, (select min(seq) from named), $5
+            insert into contributions as known (document, client, account, first_seq, last_seq, first_at)
+            select $1, authors.client, authors.account, (select min(seq) from named), (select max(seq) from named), $5
             from unnest($3::uuid[], $4::bigint[]) as authors (account, client)
             where exists (select from named)
-            on conflict (document, client) do update set first_seq = least(known.first_seq, excluded.first_seq)
+            on conflict (document, client) do update
+            set first_seq = least(known.first_seq, excluded.first_seq), last_seq = greatest(known.first_seq, known.last_seq, excluded.last_seq)
             returning account
         )
         select accounts.id, accounts.name

@@ -83,7 +83,8 @@ pub async fn find_edits_after(db: impl PgExecutor<'_>, document: ProposalId, aft
         r#"
         select array_remove(array_agg(distinct account), null) as "people?", min(at) as "began?", max(at) as "latest?"
         from updates
-        where document = $1 and seq > $2
+        -- an empty update only carries other rows, which have their own entries
+        where document = $1 and seq > $2 and bytes <> '\x0000'
         "#,
         document.0,
         after_seq,

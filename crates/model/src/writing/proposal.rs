@@ -231,6 +231,9 @@ pub struct ProposalPage {
     /// The number of the open proposal to which this one's merge moved the caller's edits, and the UTF-16 offset of their end there.
     #[serde(default)]
     pub moved_edits: Option<(i32, u32)>,
+    /// The number of the proposal to which this one's merge moved the later edits, which its editor still shows.
+    #[serde(default)]
+    pub rest: Option<i32>,
 }
 
 impl ProposalPage {

@@ -74,6 +74,12 @@ pub fn apply(text: &str, edits: &[(String, String)]) -> Result<String> {
     Ok(apply_suggestions(text, vec![replacements]))
 }
 
+/// Returns whether a text is as these edits would leave it: each new passage is there, and no old passage is, except inside a new one.
+pub fn has_result(text: &str, edits: &[(String, String)]) -> bool {
+    let is_brought_back = |old: &str| edits.iter().any(|(_, new)| new.contains(old));
+    edits.iter().all(|(old, new)| text.contains(new) && (!text.contains(old) || is_brought_back(old)))
+}
+
 /// Gives a text the last line end that `like` has or lacks. Editors add and remove it unasked, so that alone is no change.
 pub fn match_last_line_end(mut text: String, like: &str) -> String {
     match (text.ends_with('\n'), like.ends_with('\n')) {
@@ -88,6 +94,14 @@ pub fn match_last_line_end(mut text: String, like: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_text_has_the_result_of_edits_only_after_them() {
+        for (old, new) in [("twice", "once"), ("twice", "twice a day"), (" twice", ""), ("written twice", "written")] {
+            let (text, edits) = ("It is written twice.", [(old.to_owned(), new.to_owned())]);
+            assert_eq!((has_result(text, &edits), has_result(&apply(text, &edits).unwrap(), &edits)), (false, true), "{old} to {new}");
+        }
+    }
 
     fn edited(text: &str, edits: &[(&str, &str)]) -> Result<String> {
         apply(text, &edits.iter().map(|(old, new)| ((*old).into(), (*new).into())).collect::<Vec<_>>())

@@ -1,5 +1,7 @@
 //! Requests from rooms to the committer, and their outcomes.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use db::checkpoints::ReplacedText;
 use db::conflicts::MergeRecord;
@@ -7,6 +9,8 @@ use db::log::Batch;
 use model::ids::{AccountId, ProposalId};
 use tokio::sync::oneshot;
 use uuid::Uuid;
+
+use crate::{Riders, RoomError};
 
 /// An update to append.
 #[derive(Clone, Debug)]
@@ -28,6 +32,8 @@ pub struct PendingRow {
     pub returned: Option<Vec<u64>>,
     /// The conflicts and the previous state, if the row merges a version or repairs the late edit in the row before it.
     pub merge: Option<Box<MergeRecord>>,
+    /// The rows that commit together with a server's edit. A row that has any also has a cause.
+    pub riders: Option<Arc<dyn Riders>>,
 }
 
 impl PendingRow {
@@ -43,6 +49,7 @@ impl PendingRow {
             replaced_text: None,
             returned: None,
             merge: None,
+            riders: None,
         }
     }
 }
@@ -72,12 +79,14 @@ impl CommitRequest {
 }
 
 /// The outcome of a request, which applies to all of its rows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommitOutcome {
     /// The rows are on disk. Contains the latest seq.
     Committed(i64),
     /// The rows were rejected because of the document or an account.
     Refused(RefusalReason),
+    /// A row with riders was not appended. Contains the seq at which its cause was applied before, or else the reason.
+    Declined(Result<i64, RoomError>),
     /// The database cannot store these rows.
     Failed,
 }
@@ -92,8 +101,6 @@ pub enum RefusalReason {
     Role,
     /// An edit with the same cause was already applied.
     Landed,
-    /// A suggestion was changed or decided before its edits were applied.
-    Stale,
     /// A Yjs client belongs to another account.
     Client,
     /// The document no longer exists.
@@ -107,9 +114,17 @@ impl RefusalReason {
             "closed" => Self::Closed,
             "held" => Self::Held,
             "landed" => Self::Landed,
-            "stale" => Self::Stale,
             "client" => Self::Client,
             _ => Self::Role,
+        }
+    }
+
+    /// Returns the answer to a server's edit that was among the rejected rows.
+    pub fn error(self) -> RoomError {
+        match self {
+            Self::Closed | Self::Held | Self::Role => RoomError::ReadOnly,
+            Self::Landed | Self::Client => RoomError::Outdated,
+            Self::Gone => RoomError::NotFound,
         }
     }
 }
@@ -118,21 +133,26 @@ impl RefusalReason {
 pub fn build_batch(requests: &[CommitRequest], committer: Uuid) -> Batch {
     let mut batch = Batch { committer: Some(committer), ..Batch::default() };
     for request in requests {
-        batch.documents.push(request.document.0);
-        for row in &request.rows {
-            batch.push_row(request.document, &row.bytes, row.account, row.by_server, row.cause.clone(), row.base);
-            if let Some(before) = &row.replaced_text {
-                batch.push_replaced_text(request.document, before.clone());
-            }
-            if let Some(clients) = &row.returned {
-                batch.push_returned(request.document, clients.clone());
-            }
-            batch.merges.extend(row.merge.clone().map(|merge| (request.document.0, merge)));
-            let Some(account) = row.account else { continue };
-            for client in &row.claims {
-                batch.push_claim(request.document, *client, account);
-            }
-        }
+        push_rows(&mut batch, request.document, &request.rows);
     }
     batch
+}
+
+/// Adds all rows of one document to a batch.
+pub fn push_rows(batch: &mut Batch, document: ProposalId, rows: &[PendingRow]) {
+    batch.documents.push(document.0);
+    for row in rows {
+        batch.push_row(document, &row.bytes, row.account, row.by_server, row.cause.clone(), row.base);
+        if let Some(before) = &row.replaced_text {
+            batch.push_replaced_text(document, before.clone());
+        }
+        if let Some(clients) = &row.returned {
+            batch.push_returned(document, clients.clone());
+        }
+        batch.merges.extend(row.merge.clone().map(|merge| (document.0, merge)));
+        let Some(account) = row.account else { continue };
+        for client in &row.claims {
+            batch.push_claim(document, *client, account);
+        }
+    }
 }

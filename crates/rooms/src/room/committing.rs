@@ -4,33 +4,38 @@ use std::collections::HashMap;
 
 use bytes::Bytes;
 use db::checkpoints::Replacement;
+use db::log::DocumentState;
 use tokio::sync::oneshot;
 
 use super::deletions::Deletions;
 use super::requests::fail;
 use super::{Room, load};
 use crate::committer::{CommitOutcome, CommitRequest, RefusalReason};
-use crate::event::DocumentAccess;
+use crate::event::{DocumentAccess, RoomEvent};
 use crate::merge::merge;
 use crate::peer::CloseReason;
 use crate::queue::{Deferred, QueueEntry};
 use crate::session::WritingSession;
-use crate::{RoomError, wire};
+use crate::{RoomError, riders, wire};
 
 impl Room {
     /// Submits waiting edits to the committer one batch at a time, so that no submitted batch depends on a batch that may be rejected.
     /// After a rejection nothing is submitted until the document is reloaded.
     pub(super) fn submit_batch(&mut self) {
         while self.pending_commit.is_none() && !self.needs_reload && !self.queue.is_empty() {
-            let rows = self.queue.start_batch();
+            let mut rows = self.queue.start_batch();
             if rows.is_empty() {
                 self.handle_committed(self.seq);
                 continue;
             }
             let (reply, receiver) = oneshot::channel();
             self.pending_commit = Some(receiver);
-            // This fails only at shutdown. The commit then fails too, and nothing is acknowledged.
-            let _ = self.shared.commit_requests.send(CommitRequest { document: self.id, rows, reply });
+            if let Some(riders) = rows[0].riders.take() {
+                self.shared.tracker.spawn(riders::commit(self.shared.clone(), self.id, (rows.remove(0), riders), reply));
+            } else {
+                // This fails only at shutdown. The commit then fails too, and nothing is acknowledged.
+                let _ = self.shared.commit_requests.send(CommitRequest { document: self.id, rows, reply });
+            }
         }
     }
 
@@ -45,6 +50,10 @@ impl Room {
                 self.handle_committed(head);
             }
             CommitOutcome::Refused(reason) => self.handle_refusal(reason).await,
+            CommitOutcome::Declined(answer) => {
+                self.queue.answer_in_flight(&answer);
+                self.needs_reload = true;
+            }
             CommitOutcome::Failed => {
                 for peer in self.uncommitted_authors() {
                     self.close(peer, CloseReason::INTERNAL_ERROR);
@@ -90,8 +99,9 @@ impl Room {
                 // This row's checkpoint covers the session so far, unless it holds the text from before earlier rows.
                 self.session = WritingSession::default();
             }
-            // A restore does not count as writing.
-            if !row.replaced_text.as_ref().is_some_and(|replaced| matches!(replaced.by, Replacement::Restore(_))) {
+            // Neither a restore nor a row that is only there for its riders counts as writing.
+            let is_restore = row.replaced_text.as_ref().is_some_and(|replaced| matches!(replaced.by, Replacement::Restore(_)));
+            if !is_restore && row.bytes != wire::EMPTY_UPDATE {
                 self.session.record_edit(row.account, self.shared.clock.now());
             }
             self.shared.metrics.edits.inc();
@@ -100,9 +110,7 @@ impl Room {
                 self.applied_causes.insert(cause.clone(), self.seq);
             }
         }
-        for reply in std::mem::take(&mut entry.replies) {
-            let _ = reply.send(Ok(self.seq));
-        }
+        entry.answer(&Ok(self.seq));
         for deferred in self.queue.mark_committed() {
             self.deliver(deferred, self.seq);
         }
@@ -131,6 +139,12 @@ impl Room {
         }
     }
 
+    /// Returns whether peers get edits that are not on disk. An edit with riders is never shown early, because a peer would send the
+    /// edit back after a crash or a refusal, without the riders.
+    pub(super) fn shows_uncommitted(&self) -> bool {
+        self.announced_degraded && !self.queue.has_riders()
+    }
+
     /// Broadcasts uncommitted edits. Call it only after peers have been warned that the process is degraded.
     pub(super) fn broadcast_uncommitted(&mut self) {
         let shown: Vec<QueueEntry> = self
@@ -155,10 +169,11 @@ impl Room {
         }
         if degraded {
             // Peers keep reading from memory. API clients and pages cannot be warned, so they get no text that may still be lost.
-            for reply in self.queue.entries().flat_map(|entry| std::mem::take(&mut entry.replies)) {
-                drop(reply.send(Err(RoomError::Unavailable)));
+            for entry in self.queue.entries() {
+                entry.answer(&Err(if entry.row.is_some() { RoomError::Unconfirmed } else { RoomError::Unavailable }));
             }
-            for deferred in self.queue.take_deferred(|_| true) {
+            let shows_uncommitted = self.shows_uncommitted();
+            for deferred in self.queue.take_deferred(|deferred| shows_uncommitted || !matches!(deferred, Deferred::Frame(..))) {
                 match deferred {
                     Deferred::Frame(peer, frame) => self.send(peer, frame),
                     Deferred::Snapshot(..) => self.reschedule_snapshot(),
@@ -203,36 +218,33 @@ impl Room {
                 }
             }
             // The reload brings the clients' owners and the applied causes up to date.
-            RefusalReason::Client | RefusalReason::Landed | RefusalReason::Stale | RefusalReason::Gone => {}
+            RefusalReason::Client | RefusalReason::Landed | RefusalReason::Gone => return,
         }
-        let error = match reason {
-            RefusalReason::Closed | RefusalReason::Held | RefusalReason::Role => RoomError::ReadOnly,
-            RefusalReason::Stale => RoomError::Outdated,
-            _ => RoomError::Unavailable,
-        };
-        for reply in self.queue.entries().flat_map(|entry| std::mem::take(&mut entry.replies)) {
-            drop(reply.send(Err(error.clone())));
-        }
+        self.queue.entries().for_each(|entry| entry.answer(&Err(reason.error())));
     }
 
     /// Reloads the document from its log and requests any missing edits from every peer.
     pub(super) async fn reload(&mut self) -> Result<(), RoomError> {
         self.shared.metrics.reopened.inc();
-        if let Some(receiver) = self.pending_commit.take()
-            && let Ok(CommitOutcome::Committed(head)) = receiver.await
-        {
-            self.handle_committed(head);
+        if let Some(receiver) = self.pending_commit.take() {
+            match receiver.await {
+                Ok(CommitOutcome::Committed(head)) => self.handle_committed(head),
+                Ok(CommitOutcome::Declined(answer)) => self.queue.answer_in_flight(&answer),
+                Ok(CommitOutcome::Refused(_) | CommitOutcome::Failed) => {}
+                Err(_) => self.queue.answer_in_flight(&Err(RoomError::Unconfirmed)),
+            }
         }
         let waiting: Vec<u64> = self.queue.waiting_peers().collect();
         let (entries, deferred) = self.queue.take_all();
         self.release_memory(&entries);
         for reply in entries.into_iter().flat_map(|entry| entry.replies) {
-            drop(reply.send(Err(RoomError::Unavailable)));
+            drop(reply.send(Err(RoomError::Dropped)));
         }
         let (loaded, owners) = load(&self.shared, self.id).await?;
         (self.document, self.owners) = (loaded.document, owners);
         (self.seq, self.state, self.tail, self.damaged) = (loaded.head.seq, loaded.head.state, loaded.tail, loaded.damaged > 0);
         self.needs_reload = false;
+        self.final_text = None;
         self.remote.reset_to(self.seq);
         let whole = self.document.encoded().map_err(|_| RoomError::Damaged)?;
         self.deletions = Deletions::new(whole.clone());
@@ -241,15 +253,17 @@ impl Room {
         let all_peers: Vec<u64> = self.peers.keys().copied().collect();
         for peer in all_peers {
             self.send(peer, if waiting.contains(&peer) { as_step2.clone() } else { as_update.clone() });
-            if let Some(connection) = self.peers.get_mut(&peer) {
+            let Some(connection) = self.peers.get_mut(&peer) else { continue };
+            // A request would unlock an editor that was just refused. It gets its request when the text opens again.
+            if self.state == DocumentState::Open || !connection.needs_step1() {
                 connection.mark_skipped();
+                self.send_step1(peer);
             }
-            self.send_step1(peer);
         }
         // Pending reads get the text that is on disk.
         for deferred in deferred {
             match deferred {
-                Deferred::Read(reply, _) => drop(self.read(reply)),
+                Deferred::Read(reply, _) => self.handle(RoomEvent::Read(reply)).await,
                 deferred => fail(deferred, &RoomError::Unavailable),
             }
         }

@@ -132,6 +132,7 @@ impl Room {
             return;
         };
         self.state = state;
+        self.final_text = None;
         self.request_rejected_edits();
     }
 

@@ -1,9 +1,12 @@
 //! Requests to a room for its text, positions and server edits. A response that contains text waits until that text is committed.
 
+use std::sync::Arc;
+
 use db::checkpoints::{ReplacedText, Replacement};
 use db::history;
 use db::log::DocumentState;
 use model::anchor::slice;
+use platform::clock::fresh_id;
 use render::TextEdit;
 
 use super::Room;
@@ -14,7 +17,7 @@ use crate::peer::CloseReason;
 use crate::queue::{Deferred, QueueEntry};
 use crate::reconcile::Reconciled;
 use crate::scan::scan;
-use crate::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange, lineage, wire};
+use crate::{AnchorRange, CommittedText, RangeReplacement, Riders, RoomError, ServerEdit, TextChange, lineage, wire};
 
 impl Room {
     /// Responds to a peer's sync step 1. A browser that has just opened the document has no state, so it gets the cached encoded bytes.
@@ -25,7 +28,7 @@ impl Room {
         };
         let frame = wire::step2(&self.document.difference(&clocks)?);
         // In degraded mode nothing waits, so that people can keep editing together from memory.
-        if self.queue.is_empty() || self.announced_degraded {
+        if self.queue.is_empty() || self.shows_uncommitted() {
             self.send(peer, frame);
         } else {
             self.queue.defer(Deferred::Frame(peer, frame));
@@ -72,7 +75,7 @@ impl Room {
         Ok(())
     }
 
-    pub(super) async fn edit(&mut self, edit: ServerEdit, reply: Reply<i64>) -> Result<(), Damaged> {
+    pub(super) async fn edit(&mut self, edit: ServerEdit, riders: Option<Arc<dyn Riders>>, reply: Reply<i64>) -> Result<(), Damaged> {
         if let Some(seq) = edit.cause.as_ref().and_then(|cause| self.applied_causes.get(cause)) {
             let _ = reply.send(Ok(*seq));
             return Ok(());
@@ -93,22 +96,18 @@ impl Room {
             let _ = reply.send(Err(refusal));
             return Ok(());
         }
-        if self.state == DocumentState::Held && edit.account.is_none() && matches!(edit.change, TextChange::Restore(..)) {
-            self.lock_editors();
-        }
         match self.apply_server_edit(edit).await? {
-            Ok(row) => self.push(QueueEntry { row, replies: vec![reply], ..QueueEntry::default() }),
+            Ok(mut row) => {
+                if let Some(row) = row.as_mut().filter(|_| riders.is_some()) {
+                    // The cause keeps a commit whose answer was lost from being made twice.
+                    row.cause.get_or_insert_with(|| format!("edit {}", fresh_id()));
+                    row.riders = riders;
+                }
+                self.push(QueueEntry { row, replies: vec![reply], ..QueueEntry::default() });
+            }
             Err(error) => drop(reply.send(Err(error))),
         }
         Ok(())
-    }
-
-    /// A merge is about to take later edits out of the text. A key pressed after that would change other words than its writer meant.
-    fn lock_editors(&mut self) {
-        let writers = self.peers.iter().filter(|(_, connection)| connection.acks && connection.can_write());
-        for peer in writers.map(|(peer, _)| *peer).collect::<Vec<_>>() {
-            self.refuse(peer, "held");
-        }
     }
 
     /// Applies a server edit and returns its row, or `None` if it changes nothing and has no cause.
@@ -154,7 +153,7 @@ impl Room {
         let by_server = edit.account.is_none();
         let (bytes, account, cause) = (update.into(), edit.account, edit.cause);
         let base = merge.as_ref().and_then(|merge| merge.arrival.as_ref()).map(|arrival| arrival.version);
-        Ok(Ok(Some(PendingRow { bytes, account, by_server, cause, base, claims, replaced_text, returned: None, merge })))
+        Ok(Ok(Some(PendingRow { bytes, account, by_server, cause, base, claims, replaced_text, returned: None, merge, riders: None })))
     }
 
     /// Captures the current text. It can include uncommitted edits, because the checkpoint is only committed if they are.

@@ -68,12 +68,22 @@ impl Service {
 
     /// Begins a change of a proposal's state, whatever that is now. Its text cannot be edited until the change ends.
     pub(crate) async fn change_proposal_state(&self, grant: Grant, proposal: ProposalId) -> Result<(Change, ProposalContext)> {
+        let (mut change, context) = self.change_text(grant, proposal).await?;
+        change.document_changed(grant.team, proposal);
+        Ok((change, context))
+    }
+
+    /// Begins a change under the lock of a proposal's text. Its commit does not wait for the room.
+    pub(super) async fn change_text(&self, grant: Grant, proposal: ProposalId) -> Result<(Change, ProposalContext)> {
+        self.change_text_in_job(proposal).await?.confirm_proposal(grant, proposal).await
+    }
+
+    /// Begins such a change for a job, which must still lock the team.
+    pub(crate) async fn change_text_in_job(&self, proposal: ProposalId) -> Result<Change<NoRole>> {
         let mut change = self.change_without_role().await?;
         db::locks::design_of(&mut *change.tx, proposal).await?;
         db::locks::text(&mut change.tx, proposal).await?;
-        let (mut change, context) = change.confirm_proposal(grant, proposal).await?;
-        change.document_changed(grant.team, proposal);
-        Ok((change, context))
+        Ok(change)
     }
 
     /// Begins a correction of a design's import, archived or not. They take turns in a team, so that successors form no circle.

@@ -7,6 +7,7 @@ use time::Duration;
 use super::attempt::Outcome;
 use super::deliveries::MAX_ATTEMPTS;
 use super::secrets::WRONG_KEY;
+use crate::change::{Change, NoRole};
 use crate::operating::security_events::Action;
 use crate::{Result, Service};
 
@@ -62,19 +63,19 @@ impl Service {
         }
         let name = format!("{} to {}", row.kind.title(), row.label);
         change.log(Action::ConnectionChanged, None, &format!("{name} in {} is switched off", row.slug));
-        change.commit().await?;
         let text = format!("Quorum has switched off an integration of the team {}: {name}. {why}\n\nSwitch it on again at", row.slug);
-        self.tell_admins(row, "Quorum has switched off one of your team’s integrations", &text).await
+        self.tell_admins(&mut change, row, "Quorum has switched off one of your team’s integrations", &text).await?;
+        change.commit().await
     }
 
     /// Sends the team's admins a text that leads up to the address of its connections' page.
-    pub(super) async fn tell_admins(&self, row: &ConnectionRow, subject: &str, text: &str) -> Result<()> {
+    pub(super) async fn tell_admins(&self, change: &mut Change<NoRole>, row: &ConnectionRow, subject: &str, text: &str) -> Result<()> {
         let mut text = format!("{text} {}", self.config.links.page(&format!("/teams/{}/settings/integrations", row.slug)));
-        if db::team_life::find_state(&self.db, row.team).await?.0 == TeamState::Archived {
+        if db::team_life::find_state(&mut *change.tx, row.team).await?.0 == TeamState::Archived {
             text.push_str("\n\nThe team is archived, so unarchive it first.");
         }
-        for address in db::connections::list_admin_addresses(&self.db, row.team).await? {
-            self.queue_notice(&address, subject, &text).await;
+        for address in db::connections::list_admin_addresses(&mut *change.tx, row.team).await? {
+            change.mail_notice(&address, subject, &text).await?;
         }
         Ok(())
     }

@@ -39,16 +39,15 @@ impl Service {
             return Ok(());
         }
         change.log(Action::ConnectionChanged, None, &format!("A missing key has switched off {} of the teams’ integrations", teams.len()));
-        change.commit().await?;
         let text = format!(
             "Quorum at {} lacks a key for secrets, so it has switched off the webhooks, chat and code hosts that need it. Events wait \
              meanwhile, and pull requests keep their earlier statuses.\n\nOnly the server’s operator can fix this. {cause}",
             self.config.links.page("/"),
         );
-        for address in db::connections::list_key_addresses(&self.db, &teams).await? {
-            self.queue_notice(&address, "Quorum’s integrations are off, because a key is missing", &text).await;
+        for address in db::connections::list_key_addresses(&mut *change.tx, &teams).await? {
+            change.mail_notice(&address, "Quorum’s integrations are off, because a key is missing", &text).await?;
         }
-        Ok(())
+        change.commit().await
     }
 
     /// Reads the connection again under the lock that admins take, because another process may be giving it a new secret.

@@ -42,13 +42,13 @@ impl Service {
             change.log(Action::ConnectionChanged, None, &format!("{name} in {slug} has lost its admin"));
             lines.push(format!("{name}: {}", describe_wait(row)));
         }
-        change.commit().await?;
         let text = format!(
             "The admin responsible for these integrations of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
              Check where each integration sends its data, then take it over or remove it at",
             lines.join("\n\n"),
         );
-        self.tell_admins(first, "An integration of your team needs another admin", &text).await
+        self.tell_admins(&mut change, first, "An integration of your team needs another admin", &text).await?;
+        change.commit().await
     }
 }
 

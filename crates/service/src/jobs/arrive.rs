@@ -1,13 +1,18 @@
 //! Merges an accepted version into the design's other open proposals, which get the versions that they lack in order.
 
+use std::sync::Arc;
+
 use bus::Hint;
-use db::search::IndexSource;
+use db::context::ProposalContext;
+use db::locks::TeamLock;
+use futures::future::BoxFuture;
+use model::error::AppError;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
-use rooms::{IncomingVersion, ServerEdit, TextChange};
+use rooms::{IncomingVersion, PendingEdit, Riders, ServerEdit, TextChange};
 
 use super::Job;
-use crate::library::history::{Event, Subject};
+use crate::library::history::Event;
 use crate::writing::pictures;
 use crate::{Error, Result, Service};
 
@@ -18,7 +23,7 @@ impl Service {
         let Some(source) = db::search::find_source(&self.db, design).await? else { return Ok(()) };
         let mut outcome = Ok(());
         for (proposal, base) in db::proposals::list_open(&self.db, design).await? {
-            let caught_up = self.catch_up(design, &source, proposal, base).await;
+            let caught_up = self.catch_up(design, source.version, proposal, base).await;
             outcome = outcome.and(caught_up);
         }
         outcome?;
@@ -28,19 +33,14 @@ impl Service {
     }
 
     /// Applies every version after a proposal's base, in order.
-    async fn catch_up(&self, design: DesignId, source: &IndexSource, proposal: ProposalId, base: i32) -> Result<()> {
-        for version in base + 1..=source.version {
+    async fn catch_up(&self, design: DesignId, newest: i32, proposal: ProposalId, base: i32) -> Result<()> {
+        for version in base + 1..=newest {
             self.apply_version(design, proposal, version).await?;
-            let mut change = self.change_without_role().await?;
-            change.record(source.team, Subject { design, proposal: Some(proposal) }, &Event::Arrived { version });
-            change.broadcast(Hint::Proposal { team: source.team, id: proposal });
-            change.commit().await?;
-            self.announce_arrival(proposal).await?;
         }
         Ok(())
     }
 
-    /// Merges a version into the text and raises the proposal's base in the same transaction.
+    /// Merges a version into the text. The same transaction raises the proposal's base and tells its authors.
     async fn apply_version(&self, design: DesignId, proposal: ProposalId, number: i32) -> Result<()> {
         let update = db::versions::find_update(&self.db, design, number).await?;
         let accepted = db::versions::find_by_number(&self.db, design, number).await?;
@@ -50,7 +50,8 @@ impl Service {
         let theirs = pictures::changed(&previous_pictures, &accepted.pictures);
         let replaced = [self.own_pictures(proposal, &theirs).await?, theirs];
         let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text, replaced });
-        self.rooms.edit(proposal, ServerEdit { account: None, cause: Some(format!("version {number}")), change }).await?;
+        let edit = ServerEdit { account: None, cause: Some(format!("version {number}")), change };
+        self.rooms.edit_with(proposal, edit, Some(Arc::new(Arrived { service: self.clone(), proposal, version: number }))).await?;
         Ok(())
     }
 
@@ -69,5 +70,31 @@ impl Service {
         let own = db::pictures::find_in_proposal(&mut *change.tx, proposal).await?;
         change.commit().await?;
         Ok(own)
+    }
+}
+
+/// The change that a room runs for a version's arrival.
+struct Arrived {
+    service: Service,
+    proposal: ProposalId,
+    version: i32,
+}
+
+impl Riders for Arrived {
+    fn commit<'a>(&'a self, edit: &'a PendingEdit) -> BoxFuture<'a, Result<i64, AppError>> {
+        Box::pin(async { Ok(self.run(edit).await?) })
+    }
+}
+
+impl Arrived {
+    async fn run(&self, edit: &PendingEdit) -> Result<i64> {
+        let mut change = self.service.change_text_in_job(self.proposal).await?;
+        let context = db::context::find(&mut *change.tx, self.proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        db::locks::team(&mut *change.tx, context.team, TeamLock::Shared).await?;
+        let seq = edit.append(&mut change.tx, change.at).await??;
+        change.record(context.team, (&context).into(), &Event::Arrived { version: self.version });
+        change.broadcast(Hint::Proposal { team: context.team, id: self.proposal });
+        change.announce_arrival(&ProposalContext { base: self.version, ..context }).await?;
+        change.commit().await.map(|()| seq)
     }
 }

@@ -39,7 +39,7 @@ pub(crate) mod title;
 pub(crate) use archive::set_archived;
 pub(crate) use create::FIRST_SEQ;
 pub use create::{DesignImport, DesignRequest};
-pub(crate) use propose::{InitialChanges, OpenedProposal, ProposalDraft};
+pub(crate) use propose::{Fork, InitialChanges, OpenedProposal, ProposalDraft};
 pub(crate) use seed::seed;
 
 const PROPOSALS_PER_PAGE: i64 = 50;

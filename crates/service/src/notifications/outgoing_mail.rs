@@ -1,12 +1,10 @@
 //! The queue of e-mails. A use case stores what to write, and the attempts run outside its request.
 
-use db::outgoing_mail::NewMail;
 use mail::LONGEST_SESSION;
 use model::mailing::{Delivery, MailReport};
-use platform::clock::fresh_id;
-use time::Duration;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
+use uuid::Uuid;
 
 use crate::{Error, Result, Service};
 
@@ -21,9 +19,6 @@ pub(crate) use slots::{Slot, Slots};
 
 /// It outlasts the longest session, so that no other process sends an e-mail that one still waits for.
 pub(crate) const LEASE: std::time::Duration = LONGEST_SESSION.saturating_add(std::time::Duration::from_mins(3));
-
-/// A new e-mail is left to the process that queued it for this long.
-const HEAD_START: Duration = Duration::seconds(10);
 
 /// How often to look for e-mails whose next attempt is due.
 const POLL_INTERVAL: std::time::Duration = std::time::Duration::from_secs(5);
@@ -41,27 +36,17 @@ impl Service {
         Ok(())
     }
 
-    /// Stores an e-mail and starts its first attempt. The handle only tells when that has ended.
+    /// Queues an e-mail that belongs to no other change, and starts its first attempt. The handle only tells when that has ended.
     pub(crate) async fn queue_mail(&self, to: &str, letter: Letter) -> Result<JoinHandle<()>> {
-        let (id, topic, mut change) = (fresh_id(), letter.topic().to_string(), self.change_without_role().await?);
-        if letter.replaces_earlier() {
-            db::outgoing_mail::delete_by_topic(&mut *change.tx, &topic).await?;
-        }
-        let (at, stored) = (change.at, serde_json::to_value(&letter)?);
-        let (due, expires) = (at + HEAD_START, at + letter.lifetime());
-        let mail = NewMail { id, topic: &topic, label: letter.label(), recipient: to, letter: &stored, at, due, expires };
-        db::outgoing_mail::insert(&mut change.tx, mail).await?;
+        let mut change = self.change_without_role().await?;
+        let id = change.store_mail(to, &letter).await?;
         change.commit().await?;
-        Ok(self.config.tasks.spawn(self.clone().attempt_new(id, letter)))
+        Ok(self.start_mail(id, letter))
     }
 
-    /// Queues a notice about something that has already happened, if e-mail is set up.
-    pub(crate) async fn queue_notice(&self, to: &str, subject: &str, text: &str) {
-        if self.sends_mail()
-            && let Err(error) = self.queue_mail(to, Letter::Notice { subject: subject.into(), text: text.into() }).await
-        {
-            tracing::warn!(%error, "a notice could not be queued");
-        }
+    /// Starts the first attempt at an e-mail that was just stored.
+    pub(crate) fn start_mail(&self, id: Uuid, letter: Letter) -> JoinHandle<()> {
+        self.config.tasks.spawn(self.clone().attempt_new(id, letter))
     }
 
     /// Returns what became of the newest e-mail of each topic, without the mail server's words.

@@ -29,10 +29,7 @@ const LOCK_POLL: Duration = Duration::from_millis(200);
 impl Handle<LoadSample> for Service {
     async fn handle(&self, caller: &Caller, _: LoadSample) -> Result<String> {
         require_operator(caller)?;
-        let (service, caller) = (self.clone(), caller.clone());
-        // A task of its own goes on when the browser leaves, and shutdown waits for it.
-        let loading = self.config.tasks.spawn(async move { service.load_sample(&caller).await });
-        loading.await.map_err(|error| Error::internal(&error))?
+        self.load_sample(caller).await
     }
 }
 

@@ -74,13 +74,12 @@ impl Handle<ConfirmEmail> for Service {
         db::accounts::confirm_email(&mut change.tx, caller.account, &email, change.at).await?;
         db::accounts::unmark_operator_email(&mut change.tx, caller.account).await?;
         change.log(Action::EmailConfirmed, caller.account, &email);
-        change.commit().await?;
         if is_new {
             let text =
                 format!("Your Quorum account now uses the address {email}. If that was not you, tell the operator of your Quorum at once.");
-            self.queue_notice(&caller.email, "The address of your Quorum account has changed", &text).await;
+            change.mail_notice(&caller.email, "The address of your Quorum account has changed", &text).await?;
         }
-        Ok(())
+        change.commit().await
     }
 }
 

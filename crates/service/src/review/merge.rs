@@ -3,10 +3,12 @@
 //! It locks the design (which blocks reviews and threads), the document (which blocks edits) and the proposal, and then evaluates the gate.
 //! It writes the version, the decision, the new states and the job that applies the version to the design's other proposals.
 //!
+//! If it is asked to, it leaves out the edits after the revision, and opens a proposal with them (`revision_only.rs`).
+//!
 //! The new version is the previous version plus one Yjs update. The job hands that update to the room of each other open proposal, which
 //! merges the three texts with `render::merge` and commits the result as `reconcile.rs` in `rooms` describes.
 
-use api::proposals::MergeProposal;
+use api::proposals::{MergeProposal, MergeRevisionOnly};
 use async_trait::async_trait;
 use bus::Hint;
 use db::context::ProposalContext;
@@ -21,12 +23,16 @@ use model::input::text_fields;
 use model::proposal::MergeResult;
 use model::role::Permission;
 use model::sentence::truncate_quote;
-use rooms::lineage;
+use rooms::document::Document;
+use rooms::{lineage, log};
+use sqlx::PgConnection;
 
 use self::conclusions::Conclusions;
+use self::revision_only::LaterEdits;
 use super::decisions::risks::retire;
 use super::decisions::summary::confirm_or_rewrite;
 use super::gate_input::GateInput;
+use super::revisions::has_content;
 use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::threads::publish::publish_shared;
@@ -38,6 +44,7 @@ use crate::{Error, Handle, Result, Service};
 mod choices;
 mod conclusions;
 mod judge;
+mod later_threads;
 mod outcomes;
 mod record;
 mod revision_only;
@@ -55,17 +62,50 @@ struct PreparedMerge {
 #[async_trait]
 impl Handle<MergeProposal> for Service {
     async fn handle(&self, caller: &Caller, request: MergeProposal) -> Result<MergeResult> {
+        self.merge(caller, request, OnLaterEdits::Refuse).await
+    }
+}
+
+#[async_trait]
+impl Handle<MergeRevisionOnly> for Service {
+    async fn handle(&self, caller: &Caller, request: MergeRevisionOnly) -> Result<MergeResult> {
+        self.merge(caller, request.into(), OnLaterEdits::Fork).await
+    }
+}
+
+/// What a merge does if the text, its title or a picture has changed since the revision.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum OnLaterEdits {
+    Refuse,
+    Fork,
+}
+
+impl Service {
+    async fn merge(&self, caller: &Caller, request: MergeProposal, on_later_edits: OnLaterEdits) -> Result<MergeResult> {
         let MergeProposal { proposal, revision, summary, outcomes: given, risks, still_holds, current_summary, retire: ended, answers } =
             request;
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
         let added = outcomes::added_risks(&risks)?;
         let ended = self.find_ended_risks(proposal, &ended, summary).await?;
-        let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
-        let (newest, gate_input, document) = judge::require_mergeable(&mut change.tx, &context, revision, change.at).await?;
-        publish_shared(&mut change, &context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
+        let (mut change, mut context) = self.change_proposal_state(grant, proposal).await?;
+        let newest = judge::require_newest_in_review(&mut change.tx, &context, revision).await?;
+        let (mut document, mut later) = (log::load(&mut change.tx, proposal).await?.document, None);
+        if !has_content(&newest, &context, &document.text()?).await? {
+            if on_later_edits == OnLaterEdits::Refuse {
+                return Err(judge::text_moved_on(revision));
+            }
+            later = LaterEdits::take(&mut change, &mut context, &newest, document).await?;
+            document = revision_document(&mut change.tx, proposal, revision).await?;
+        }
+        let gate_input = judge::require_gate(&mut change.tx, &context, &newest, change.at).await?;
         let merge = PreparedMerge { version: context.version + 1, context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
+        let rest = match later {
+            Some(later) => Some(later.fork(&mut change, &merge, state.clone()).await?),
+            None => None,
+        };
+        publish_shared(&mut change, &merge.context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
         let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
         outcomes::reopen_unsettled(&mut change, proposal, &conclusions, &given).await?;
         let agreed = db::decisions::list_agreed_follow_ups(&mut *change.tx, proposal).await?;
@@ -79,12 +119,13 @@ impl Handle<MergeProposal> for Service {
         }
         title::follow_amendment(&mut change, &merge.context, &merge.newest.text).await?;
         outcomes::apply(&mut change, &merge.context, &decided).await?;
+        if let Some(rest) = &rest {
+            rest.announce(&mut change, &merge).await?;
+        }
         change.commit().await?;
-        Ok(MergeResult { version: merge.version, rest: None })
+        Ok(MergeResult { version: merge.version, rest: rest.map(|rest| rest.number) })
     }
-}
 
-impl Service {
     /// A decision never changes, so its risks can be read before the lock.
     async fn find_ended_risks(&self, proposal: ProposalId, ids: &[RiskId], reason: &str) -> Result<Vec<Risk>> {
         if ids.is_empty() {
@@ -100,6 +141,12 @@ impl Service {
         }
         Ok(risks)
     }
+}
+
+/// Returns the document as it was when a revision was sent.
+async fn revision_document(db: &mut PgConnection, proposal: ProposalId, revision: i32) -> Result<Document> {
+    let sent = db::revisions::find_by_number(db, proposal, revision).await?.ok_or_else(|| Error::not_found("revision"))?;
+    Ok(Document::dormant(sent.state)?)
 }
 
 /// Stores the version, whose text is exactly the revision's, and returns its Yjs state.

@@ -22,6 +22,7 @@ use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::mentions::MentionGroup;
 use crate::discussion::threads::publish::publish_answers;
+use crate::library::designs::title;
 use crate::library::history::Event;
 use crate::writing::pictures;
 use crate::{Error, Handle, Result, Service};
@@ -60,12 +61,13 @@ impl Handle<SendForReview> for Service {
         wishes::validate_sections(&sections)?;
         for _ in 0..MAX_ATTEMPTS {
             let draft = self.draft_revision(proposal).await?;
-            self.follow_heading(proposal, &draft.live.text).await?;
-            let (mut change, context) = self.change_proposal(grant, proposal).await?;
+            let heading = title::find_heading(&draft.live.text).await?;
+            let (mut change, mut context) = self.change_proposal(grant, proposal).await?;
             if context.base != draft.base {
                 // An accepted version arrived after the text was read.
                 continue;
             }
+            title::follow(&mut change, &mut context, heading.as_deref()).await?;
             let was_waiting = !db::review_requests::list_awaited(&mut *change.tx, proposal).await?.is_empty();
             let (number, is_new) = insert_or_find(&mut change, &context, &draft, editorial).await?;
             let due = due::set(&mut change, &context, due, !is_new || was_waiting).await?.map(|due| due.to_string());

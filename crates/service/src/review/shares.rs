@@ -62,17 +62,13 @@ impl Handle<CreateShare> for Service {
         db::shares::insert(&mut change.tx, row).await?;
         let row = db::shares::find(&mut *change.tx, id, at).await?.ok_or_else(|| Error::not_found("link"))?;
         record(&mut change, &row, (Action::Shared, "shared"), caller.account);
-        change.commit().await?;
-
-        let link = self.config.links.shared(&secret);
         // The link is also shown on the page, so reaching the e-mail limit is not an error.
+        let letter = Letter::GuestLink { link: GuestLink { share: id, team: row.team, proposal } };
         let mailed = match guest {
-            Some(guest) if self.limit_mail(&guest.email).await.is_ok() => {
-                self.queue_mail(&guest.email, Letter::GuestLink { link: GuestLink { share: id, team: row.team, proposal } }).await.is_ok()
-            }
-            _ => false,
+            Some(guest) => change.mail_within_limit(&guest.email, letter).await?,
+            None => false,
         };
-        Ok(NewLink { link, mailed })
+        change.commit().await.map(|()| NewLink { link: self.config.links.shared(&secret), mailed })
     }
 }
 

@@ -140,9 +140,9 @@ impl Service {
         let mut change = self.change_without_role().await?;
         // No code is right until the e-mail has been written.
         put(&mut change, id, challenge, Some(&secrets::link())).await?;
-        change.commit().await?;
         let letter = Letter::Code { challenge: id.clone(), data: serde_json::to_value(challenge)?, purpose: purpose.into() };
-        self.queue_mail(to, letter).await.map(drop)
+        change.mail(to, letter).await?;
+        change.commit().await
     }
 
     /// Gives a challenge a new code in place of its last one, and writes the e-mail with it.

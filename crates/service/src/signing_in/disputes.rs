@@ -52,7 +52,7 @@ impl Handle<ListDisputes> for Service {
 #[async_trait]
 impl Handle<ConfirmSamePerson> for Service {
     async fn handle(&self, caller: &Caller, ConfirmSamePerson { dispute }: ConfirmSamePerson) -> Result<()> {
-        self.link_newcomer(self.change_as_operator(caller).await?, dispute).await
+        Self::link_newcomer(self.change_as_operator(caller).await?, dispute).await
     }
 }
 
@@ -104,7 +104,7 @@ impl Service {
     pub async fn answer_dispute(&self, dispute: DisputeId, answer: DisputeAnswer) -> Result<()> {
         let change = self.change_without_role().await?;
         match answer {
-            DisputeAnswer::SamePerson => self.link_newcomer(change, dispute).await,
+            DisputeAnswer::SamePerson => Self::link_newcomer(change, dispute).await,
             DisputeAnswer::Dismiss => dismiss(change, dispute).await,
         }
     }
@@ -121,13 +121,11 @@ impl Service {
         Ok(change)
     }
 
-    async fn link_newcomer(&self, mut change: Change<NoRole>, dispute: DisputeId) -> Result<()> {
+    async fn link_newcomer(mut change: Change<NoRole>, dispute: DisputeId) -> Result<()> {
         let dispute = db::disputes::take(&mut change.tx, dispute).await?.ok_or_else(decided)?;
         let account = db::accounts::find_by_id(&mut *change.tx, dispute.holder).await?.ok_or_else(decided)?;
         link_on_operators_word(&mut change, &account, (dispute.provider, &dispute.subject), &dispute.provider_name, dispute.at).await?;
-        change.commit().await?;
-        self.tell_of_link(&account.email, &dispute.provider_name).await;
-        Ok(())
+        change.commit().await
     }
 }
 

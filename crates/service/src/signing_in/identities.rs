@@ -74,7 +74,7 @@ impl Service {
         links: &[(AccountId, String)],
         for_good: bool,
     ) -> Result<Vec<String>> {
-        let (mut owners, mut report) = (Vec::new(), Vec::new());
+        let mut report = Vec::new();
         for (account, subject) in links {
             let (account, subject) = (find_person(&mut change, *account).await?, validate_subject(subject)?);
             match db::identities::find_by_subject(&mut *change.tx, (provider.id, subject)).await? {
@@ -86,26 +86,15 @@ impl Service {
             let loss =
                 if account.confirmed { "" } else { "\taddress never confirmed: its password, passkeys, tokens and other sign-ins end" };
             report.push(format!("{}\t{}\tsubject {subject:?}{loss}", account.email, account.name));
-            owners.push(account.email);
         }
         if for_good {
             change.commit().await?;
-            for email in owners {
-                self.tell_of_link(&email, &provider.name).await;
-            }
         }
         Ok(report)
     }
-
-    pub(super) async fn tell_of_link(&self, email: &str, provider: &str) {
-        let text = format!(
-            "The operator of this Quorum has linked a new sign-in at {provider} to your account. If you did not ask for it, tell them."
-        );
-        self.queue_notice(email, "A new sign-in opens your Quorum account", &text).await;
-    }
 }
 
-/// An operator could take an account this way, as with a password link, so its later votes are marked. The caller tells its owner.
+/// An operator could take an account this way, as with a password link, so its later votes are marked, and its owner is told.
 pub(super) async fn link_on_operators_word(
     change: &mut Change<NoRole>,
     account: &Account,
@@ -126,7 +115,10 @@ pub(super) async fn link_on_operators_word(
     db::password_resets::delete_mailed(&mut change.tx, account.id).await?;
     change.log(Action::SamePerson, account.id, &format!("“{subject}” at {provider_name}"));
     change.access_changed(account.id);
-    Ok(())
+    let text = format!(
+        "The operator of this Quorum has linked a new sign-in at {provider_name} to your account. If you did not ask for it, tell them."
+    );
+    change.mail_notice(&account.email, "A new sign-in opens your Quorum account", &text).await
 }
 
 async fn find_person(change: &mut Change<NoRole>, account: AccountId) -> Result<Account> {

@@ -8,7 +8,7 @@ use sign_in::secrets;
 use time::Duration;
 
 use super::passwords;
-use crate::change::Change;
+use crate::change::{Change, NoRole};
 use crate::input::identifiers;
 use crate::notifications::outgoing_mail::{Letter, Topic};
 use crate::operating::security_events::Action;
@@ -45,21 +45,21 @@ impl Service {
     /// Creates a link for the operator, and tells the account's owner.
     pub(crate) async fn issue_operators_link(&self, account: AccountId, operator: Actor) -> Result<String> {
         let account = self.find_password_account(account).await?;
-        let link = self.insert_reset_link(account.id, LinkMaker::Operator(operator.account), operator).await?;
+        let mut change = self.change_as(operator).await?;
+        let link = self.insert_reset_link(&mut change, account.id, LinkMaker::Operator(operator.account)).await?;
         let text = "The operator of this Quorum has created a link that sets a new password for your account. If you did not ask for it, tell them.";
-        self.queue_notice(&account.email, "A password link was created for your Quorum account", text).await;
-        Ok(link)
+        change.mail_notice(&account.email, "A password link was created for your Quorum account", text).await?;
+        change.commit().await.map(|()| link)
     }
 
-    async fn insert_reset_link(&self, account: AccountId, maker: LinkMaker, actor: Actor) -> Result<String> {
-        let (secret, mut change) = (secrets::link(), self.change_as(actor).await?);
+    async fn insert_reset_link(&self, change: &mut Change<NoRole>, account: AccountId, maker: LinkMaker) -> Result<String> {
+        let secret = secrets::link();
         db::password_resets::insert(&mut change.tx, &secrets::hash(&secret), account, maker, change.at, change.at + LIFETIME).await?;
         if matches!(maker, LinkMaker::Operator(_)) {
             // The next attempt at a delayed e-mail would replace this link.
             db::outgoing_mail::delete_by_topic(&mut *change.tx, &Topic::PasswordReset(account).to_string()).await?;
         }
         change.log(Action::ResetLinkCreated, account, origin(maker));
-        change.commit().await?;
         Ok(self.config.links.reset(&secret))
     }
 
@@ -130,7 +130,9 @@ impl Service {
             );
             return Ok(Some(Email::plain("Use your company sign-in for Quorum", &text)));
         }
-        let link = self.insert_reset_link(id, LinkMaker::Owner, actor).await?;
+        let mut change = self.change_as(actor).await?;
+        let link = self.insert_reset_link(&mut change, id, LinkMaker::Owner).await?;
+        change.commit().await?;
         Ok(Some(Email::password_reset(&account.name, &link)))
     }
 }

@@ -61,7 +61,7 @@ impl Service {
 
     /// Charges an e-mail to a recipient.
     pub(crate) async fn limit_mail(&self, email: &str) -> Result<()> {
-        self.take_token(&mut Charge::default(), format!("mail {}", email.trim().to_lowercase()), EMAILS_PER_RECIPIENT).await
+        self.take_token(&mut Charge::default(), mail_key(email), EMAILS_PER_RECIPIENT).await
     }
 
     /// Charges a code. Codes have a bucket of their own, so that an invitation does not use it up, and it bounds the guesses per hour.
@@ -98,6 +98,15 @@ impl Service {
         charge.0.push(key);
         Ok(())
     }
+}
+
+/// Charges an e-mail to a recipient in the change that queues the e-mail. Returns false if the recipient has had too many.
+pub(crate) async fn take_mail_token(tx: &mut db::Writer, email: &str, now: time::OffsetDateTime) -> sqlx::Result<bool> {
+    db::rate_limits::take_token(&mut **tx, &mail_key(email), EMAILS_PER_RECIPIENT, now).await
+}
+
+fn mail_key(email: &str) -> String {
+    format!("mail {}", email.trim().to_lowercase())
 }
 
 /// Returns the longest wait for the next token.

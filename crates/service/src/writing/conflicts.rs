@@ -2,14 +2,18 @@
 
 use api::conflicts::{ChooseResolution, ListConflicts, ResolveConflict};
 use async_trait::async_trait;
+use db::context::ProposalContext;
 use model::account::Caller;
 use model::conflict::{Conflict, Resolution};
-use model::ids::ProposalId;
+use model::ids::{ConflictId, ProposalId};
 use model::picture::PictureMap;
 use model::role::Permission;
 use model::token::Scope;
+use rooms::RoomError;
 
-use crate::access::Grant;
+use super::pictures::PictureChanges;
+use crate::change::Change;
+use crate::change::edit::{Rider, TextEdit};
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
@@ -50,7 +54,6 @@ impl Handle<ChooseResolution> for Service {
 
 #[async_trait]
 impl Handle<ResolveConflict> for Service {
-    /// The edit comes first, so a failure in between leaves the conflict open and never a side dropped unseen.
     async fn handle(&self, caller: &Caller, ResolveConflict { proposal, conflict, resolution, mine }: ResolveConflict) -> Result<()> {
         let grant = self.authorize_author(caller, proposal, Scope::Agent).await?;
         if matches!(&resolution, Resolution::New(text) if text.contains('\0')) {
@@ -65,44 +68,68 @@ impl Handle<ResolveConflict> for Service {
         };
         let group = group.filter(|_| !matches!(resolution, Resolution::New(_)));
         rows.retain(|row| row.id == conflict || (group.is_some() && row.group == group));
-        let mut linked = Vec::new();
-        if resolution != Resolution::Mine {
-            self.require_editable(proposal).await?;
-            let (live, mut located) = self.locate_conflicts(proposal, rows).await?;
-            let chosen = located.iter().map(|located| &located.conflict).find(|other| other.id == conflict);
-            let chosen = chosen.filter(|chosen| mine.is_none() || chosen.mine == mine).ok_or_else(passage_changed)?.clone();
-            linked = chosen.linked;
-            located.retain(|other| other.conflict.id == conflict || linked.contains(&other.conflict.id));
-            match &chosen.picture {
-                Some(path) if resolution == Resolution::Theirs => self.take_picture(grant, proposal, version, path).await?,
-                Some(_) => return Err(Error::invalid("resolution", "To use a third picture, replace this one and then keep yours.")),
-                None => self.replace_passages(caller, proposal, &live, &located, &resolution).await?,
+        let mut resolved = Resolved { conflict, linked: Vec::new(), resolution: resolution.as_str(), version };
+        if resolution == Resolution::Mine {
+            if group.is_some() {
+                let located = self.locate_conflicts(proposal, rows).await?.1;
+                resolved
+                    .linked
+                    .extend(located.into_iter().filter(|other| other.conflict.id == conflict).flat_map(|own| own.conflict.linked));
             }
-        } else if group.is_some() {
-            let located = self.locate_conflicts(proposal, rows).await?.1;
-            linked.extend(located.into_iter().filter(|other| other.conflict.id == conflict).flat_map(|chosen| chosen.conflict.linked));
+            let (mut change, context) = self.change_proposal(grant, proposal).await?;
+            resolved.write(&mut change, &context).await?;
+            return change.commit().await;
         }
-        let (mut change, context) = self.change_proposal(grant, proposal).await?;
-        if !db::conflicts::resolve(&mut change.tx, conflict, resolution.as_str()).await? {
+        self.require_editable(proposal).await?;
+        let (live, mut located) = self.locate_conflicts(proposal, rows).await?;
+        let chosen = located.iter().map(|located| &located.conflict).find(|other| other.id == conflict);
+        let chosen = chosen.filter(|chosen| mine.is_none() || chosen.mine == mine).ok_or_else(passage_changed)?.clone();
+        resolved.linked = chosen.linked;
+        located.retain(|other| other.conflict.id == conflict || resolved.linked.contains(&other.conflict.id));
+        let edit = match &chosen.picture {
+            Some(path) if resolution == Resolution::Theirs => self.take_picture(proposal, version, path).await?,
+            Some(_) => return Err(Error::invalid("resolution", "To use a third picture, replace this one and then keep yours.")),
+            None => self.replace_passages(proposal, &live, &located, &resolution).await?,
+        };
+        match self.edit_text(grant, proposal, edit.with(resolved)).await {
+            Err(RoomError::Outdated) => Err(passage_changed()),
+            edited => Ok(edited.map(drop)?),
+        }
+    }
+}
+
+/// The resolution of a conflict and of the conflicts that are linked to it.
+struct Resolved {
+    conflict: ConflictId,
+    linked: Vec<ConflictId>,
+    resolution: &'static str,
+    version: i32,
+}
+
+#[async_trait]
+impl Rider for Resolved {
+    async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
+        let Self { conflict, ref linked, resolution, version } = *self;
+        if !db::conflicts::resolve(&mut change.tx, conflict, resolution).await? {
             return Err(already_resolved());
         }
         for other in linked {
-            db::conflicts::resolve(&mut change.tx, other, resolution.as_str()).await?;
+            db::conflicts::resolve(&mut change.tx, *other, resolution).await?;
         }
-        if db::conflicts::find_facts(&mut *change.tx, proposal).await?.open == 0 {
-            change.announce_last_resolution(&context, version).await?;
+        if db::conflicts::find_facts(&mut *change.tx, context.proposal).await?.open == 0 {
+            change.announce_last_resolution(context, version).await?;
         }
-        change.record(&context, &Event::ConflictResolved { version, resolution: resolution.as_str().into() });
-        change.commit().await
+        change.record(context, &Event::ConflictResolved { version, resolution: resolution.into() });
+        Ok(())
     }
 }
 
 impl Service {
-    /// Gives a path the picture that it has in an accepted version.
-    async fn take_picture(&self, grant: Grant, proposal: ProposalId, version: i32, path: &str) -> Result<()> {
+    /// Returns the edit that gives a path the picture that it has in an accepted version.
+    async fn take_picture(&self, proposal: ProposalId, version: i32, path: &str) -> Result<TextEdit> {
         let accepted = db::versions::find_by_proposal(&self.db, proposal, version).await?.ok_or_else(|| Error::not_found("version"))?;
         let theirs: PictureMap = accepted.pictures.0.into_iter().filter(|(key, _)| key == path).collect();
-        self.change_pictures(grant, proposal, &theirs, &[]).await
+        Ok(TextEdit::without_words().with(PictureChanges::setting(theirs)))
     }
 }
 

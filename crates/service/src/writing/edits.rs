@@ -4,22 +4,26 @@ use api::texts::{EditText, MergeText};
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use model::account::Caller;
-use model::error::AppError;
 use model::ids::ProposalId;
 use model::source::{self, ImportError};
 use model::text_edit::{self, match_last_line_end};
 use model::token::Scope;
-use rooms::{RoomError, ServerEdit, TextChange};
+use rooms::{RoomError, TextChange};
 use sha2::{Digest, Sha256};
+use time::Duration;
 
 use crate::access::Grant;
 use crate::blocking::run_cpu;
-use crate::library::history::Event;
+use crate::change::edit::TextEdit;
+use crate::library::designs::title::{KeptTitle, find_heading};
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
 /// Edits are looked for again if somebody types in one of their sentences meanwhile. That rarely happens twice.
 const MAX_ATTEMPTS: usize = 3;
+
+/// For this long, the same edits from the same account are a retry after a lost answer, as long as their result stands in the text.
+const REPEAT_PERIOD: Duration = Duration::minutes(10);
 
 /// Returns the `ETag` of a text, with its quotes.
 pub fn entity_tag(text: &[u8]) -> String {
@@ -42,12 +46,24 @@ impl Handle<EditText> for Service {
             Ok((clean(&format!("edits[{index}].old"), edit.old.as_bytes())?, clean(&format!("edits[{index}].new"), edit.new.as_bytes())?))
         });
         let edits: Vec<(String, String)> = cleaned.collect::<Result<_>>()?;
+        let request = format!("edits {} ", HEXLOWER.encode(&Sha256::digest(serde_json::to_vec(&(caller.account, &edits))?)));
         for _ in 0..MAX_ATTEMPTS {
+            let (count, last) = db::log::count_causes(&self.db, proposal, &request).await?;
+            let is_recent = last.is_some_and(|last| self.clock.now() - last < REPEAT_PERIOD);
+            if is_recent {
+                // Another process may have saved the first request a moment ago.
+                self.rooms.catch_up(proposal).await;
+            }
             let (base, edits) = (self.rooms.read(proposal).await?.text, edits.clone());
-            let (text, base) = run_cpu(base.len(), move || (text_edit::apply(&base, &edits), base)).await?;
-            match self.merge_text(grant, proposal, base, text?).await {
-                Err(Error(AppError::Conflict { code, .. })) if code == "text-conflict" => {}
-                result => return result,
+            let edited = run_cpu(base.len(), move || {
+                let is_repeated = is_recent && text_edit::has_result(&base, &edits);
+                (if is_repeated { Ok(base.clone()) } else { text_edit::apply(&base, &edits) }, base)
+            });
+            let (text, base) = edited.await?;
+            let Some(edit) = merging(base, text?).await? else { return Ok(()) };
+            match self.edit_text(grant, proposal, edit.caused_by(format!("{request}{count}"))).await {
+                Err(RoomError::Outdated) => {}
+                edited => return Ok(edited.map(drop)?),
             }
         }
         Err(text_conflict())
@@ -90,30 +106,27 @@ impl Service {
     }
 
     pub(crate) async fn merge_text(&self, grant: Grant, proposal: ProposalId, base: String, text: String) -> Result<()> {
-        if base == text {
-            return Ok(());
-        }
-        self.keep_title(proposal, &base, &text).await?;
-        let edit = ServerEdit { account: Some(grant.account), cause: None, change: TextChange::Merge { base, text } };
-        match self.rooms.edit(proposal, edit).await {
-            Err(RoomError::Outdated) => return Err(text_conflict()),
-            other => other?,
-        };
-        self.record_token_edit(grant, proposal).await
+        let Some(edit) = merging(base, text).await? else { return Ok(()) };
+        self.merge_edit(grant, proposal, edit).await
     }
 
-    /// Says in the history that a token changed the text, once for a run of such changes.
-    pub(crate) async fn record_token_edit(&self, grant: Grant, proposal: ProposalId) -> Result<()> {
-        let Some(token) = grant.token else { return Ok(()) };
-        // The log has checked the role and stored the edit, so nothing may refuse the rest.
-        let Some((mut change, context)) = self.change_proposal_in_job(proposal).await? else { return Ok(()) };
-        db::tokens::sign_rows(&mut change.tx, token).await?;
-        let entry = Event::Edited.entry(grant.team, (&context).into(), Some(grant.account), change.at);
-        if !db::history::ends_with(&mut *change.tx, proposal, &entry.verb, grant.account).await? {
-            db::history::insert(&mut *change.tx, entry).await?;
+    /// Makes an edit that [`merging`] has begun. Conflicts: `text-conflict`.
+    pub(crate) async fn merge_edit(&self, grant: Grant, proposal: ProposalId, edit: TextEdit) -> Result<()> {
+        match self.edit_text(grant, proposal, edit).await {
+            Err(RoomError::Outdated) => Err(text_conflict()),
+            edited => Ok(edited.map(drop)?),
         }
-        change.commit().await
     }
+}
+
+/// Returns the edit that makes the changes from `base` to `text`, or `None` if the two are equal.
+pub(crate) async fn merging(base: String, text: String) -> Result<Option<TextEdit>> {
+    if base == text {
+        return Ok(None);
+    }
+    let keeps_heading = find_heading(&base).await? == find_heading(&text).await?;
+    let edit = TextEdit::new(TextChange::Merge { base, text });
+    Ok(Some(if keeps_heading { edit } else { edit.followed_by(KeptTitle) }))
 }
 
 fn text_conflict() -> Error {

@@ -11,10 +11,11 @@ use model::role::Permission;
 use model::token::Scope;
 use sha2::{Digest, Sha256};
 
+use super::edits::merging;
 use super::state::require_open;
-use crate::access::Grant;
 use crate::blocking::run_cpu;
 use crate::change::Change;
+use crate::change::edit::{Rider, TextEdit};
 use crate::library::designs::{InitialChanges, ProposalDraft};
 use crate::library::history::{Event, Subject};
 use crate::{Error, Handle, Result, Service};
@@ -90,9 +91,9 @@ impl Handle<ReplacePicture> for Service {
         };
         let (edited, pictures) = replace(&text, &before, &address, picture).await?;
         if let Some(proposal) = proposal {
-            self.merge_text(grant, proposal, text, edited).await?;
-            self.change_pictures(grant, proposal, &pictures, &[]).await?;
-            return Ok(db::proposals::find_number(&self.db, proposal).await?);
+            let number = db::proposals::find_number(&self.db, proposal).await?;
+            let edit = merging(text, edited).await?.unwrap_or_else(TextEdit::without_words);
+            return self.merge_edit(grant, proposal, edit.with(PictureChanges::setting(pictures))).await.map(|()| number);
         }
         let name: String = pictures.keys().next().map_or("a picture", |key| file_path::name(key)).chars().take(150).collect();
         let changes = Some(InitialChanges { base: text, edited });
@@ -104,21 +105,40 @@ impl Service {
     pub(crate) async fn proposal_context(&self, proposal: ProposalId) -> Result<ProposalContext> {
         db::context::find(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))
     }
+}
 
-    /// Sets and removes pictures of an open proposal, and says so in its history.
-    pub(crate) async fn change_pictures(&self, grant: Grant, proposal: ProposalId, set: &PictureMap, removed: &[String]) -> Result<()> {
-        if set.is_empty() && removed.is_empty() {
-            return Ok(());
-        }
-        let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
-        require_editable(&context)?;
-        db::pictures::unset_in_proposal(&mut change.tx, proposal, removed).await?;
-        change.set_pictures(context.design, proposal, set).await?;
-        for path in set.keys().chain(removed) {
+/// Pictures that an edit sets and removes.
+pub(crate) struct PictureChanges {
+    pub set: PictureMap,
+    pub removed: Vec<String>,
+}
+
+impl PictureChanges {
+    pub fn setting(set: PictureMap) -> Self {
+        Self { set, removed: Vec::new() }
+    }
+
+    /// Returns the changes after which a text shows the pictures that it showed `then`.
+    pub async fn back_to(text: &str, then: &PictureMap, context: &ProposalContext) -> Result<Self> {
+        let now = shown_in(text, &context.pictures).await?;
+        Ok(Self { set: changed(&now, then), removed: now.into_keys().filter(|key| !then.contains_key(key)).collect() })
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.set.is_empty() && self.removed.is_empty()
+    }
+}
+
+#[async_trait]
+impl Rider for PictureChanges {
+    async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
+        db::pictures::unset_in_proposal(&mut change.tx, context.proposal, &self.removed).await?;
+        change.set_pictures(context.design, context.proposal, &self.set).await?;
+        for path in self.set.keys().chain(&self.removed) {
             let before = context.pictures.get(path).map(|picture| picture.url.clone());
-            change.record(Subject::from(&context), &Event::PictureSet { path: path.clone(), before });
+            change.record(Subject::from(context), &Event::PictureSet { path: path.clone(), before });
         }
-        change.commit().await
+        Ok(())
     }
 }
 

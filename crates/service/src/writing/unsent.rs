@@ -19,12 +19,13 @@ use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
 use model::unsent::RecoveredProposal;
 use platform::clock::fresh_id;
 use render::passages::{self, ChangedPassage};
+use rooms::log::LoadedDocument;
 use rooms::reconcile::LateEdit;
 use rooms::unsent::{Preview, PreviewError};
 use rooms::{AnchorRange, CommittedText, reconcile, unsent};
 
 use crate::blocking::run_cpu;
-use crate::library::designs::{InitialChanges, OpenedProposal, ProposalDraft};
+use crate::library::designs::{FIRST_SEQ, InitialChanges, OpenedProposal, ProposalDraft};
 use crate::library::references::references_in;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
@@ -75,15 +76,14 @@ impl Handle<MoveLastKeys> for Service {
             )
         };
         let (rest, number) = db::proposals::find_rest(&self.db, proposal, caller.account).await?.ok_or_else(nothing)?;
-        // The keys were typed into the text that the merge replaced with its last edit.
-        let seq = self.rooms.read(proposal).await?.seq - 1;
-        let was_replaced = db::checkpoints::is_replaced(&self.db, proposal, seq).await?;
-        let before = rooms::log::document_at(&mut *self.db.acquire().await?, proposal, seq).await?;
-        let (mut before, limits) = (before.filter(|_| was_replaced).ok_or_else(nothing)?, self.rooms.limits().clone());
-        let made = run_cpu(before.state_bound() + changes.len(), move || {
+        let (last, limits) = (self.read_log(proposal).await?, self.rooms.limits().clone());
+        // The keys were typed into the text that the new proposal began with, and fit no other text.
+        if db::checkpoints::find_text(&self.db, rest, FIRST_SEQ).await?.as_ref() != Some(&last.text) {
+            return Err(nothing());
+        }
+        let made = run_cpu(last.state.len() + changes.len(), move || {
             let update = BASE64_STANDARD.decode(changes).map_err(|_| PreviewError::Damaged)?;
-            let base = CommittedText { text: before.text()?, seq, state: before.encoded()?.into() };
-            unsent::preview(&base, &update, &limits).map(|edited| (base.text, edited.text))
+            unsent::preview(&last, &update, &limits).map(|edited| (last.text, edited.text))
         });
         let (base, edited) = made.await?.map_err(preview_error)?;
         let end = end_of_change(&base, &edited);
@@ -108,10 +108,22 @@ impl Handle<SuggestUnsent> for Service {
 }
 
 impl Service {
+    /// Returns the text as editors have it, which in a merged proposal includes the edits that the merge left out.
+    async fn read_log(&self, proposal: ProposalId) -> Result<CommittedText> {
+        if self.proposal_context(proposal).await?.state != ProposalState::Merged {
+            return Ok(self.rooms.read(proposal).await?);
+        }
+        let LoadedDocument { mut document, head, .. } = rooms::log::load(&mut *self.db.acquire().await?, proposal).await?;
+        run_cpu(document.state_bound(), move || {
+            Ok(CommittedText { text: document.text()?, seq: head.seq, state: document.encoded()?.into() })
+        })
+        .await?
+    }
+
     /// Applies the changes to a copy of the live text.
     async fn apply_unsent(&self, proposal: ProposalId, changes: &str) -> Result<TextPair> {
         let update = BASE64_STANDARD.decode(changes).map_err(|_| preview_error(PreviewError::Damaged))?;
-        let (live, limits) = (self.rooms.read(proposal).await?, self.rooms.limits().clone());
+        let (live, limits) = (self.read_log(proposal).await?, self.rooms.limits().clone());
         let made = run_cpu(live.state.len() + update.len(), move || {
             unsent::preview(&live, &update, &limits).map(|preview| (preview, live, update))
         });

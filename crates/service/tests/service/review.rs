@@ -7,6 +7,7 @@ mod decision_log;
 mod decisions;
 mod gate;
 mod gates_in_lists;
+mod later_edits;
 mod merge;
 mod merge_races;
 mod next_steps;

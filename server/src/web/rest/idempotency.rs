@@ -9,9 +9,8 @@ use http::{Method, StatusCode};
 use model::error::AppError;
 use model::ids::TokenId;
 use serde_json::{Value, json};
-use service::{Claim, Service};
+use service::{Claim, Service, may_have_saved};
 use sha2::{Digest, Sha256};
-use tracing::Instrument;
 
 use super::error_responses::problem_responses;
 use super::problem::Problem;
@@ -41,21 +40,23 @@ pub async fn once(State(service): State<Service>, request: Request, next: Next) 
         return Ok((StatusCode::CREATED, [(CONTENT_TYPE, "application/json")], answer).into_response());
     }
     drop(turn);
-    // In a task of its own, so that it is settled even if the client hangs up, which is when it will be repeated.
-    let work = run_and_settle(service.clone(), token, key, Request::from_parts(parts, bytes.into()), next);
-    service.tasks().spawn(work.in_current_span()).await.unwrap_or_else(|failure| std::panic::resume_unwind(failure.into_panic()))
+    Ok(run_and_settle(&service, token, &key, Request::from_parts(parts, bytes.into()), next).await)
 }
 
-async fn run_and_settle(service: Service, token: TokenId, key: String, request: Request, next: Next) -> Result<Response, Problem> {
+async fn run_and_settle(service: &Service, token: TokenId, key: &str, request: Request, next: Next) -> Response {
     let has_secret = request.uri().path().ends_with("/hooks");
     let (parts, body) = next.run(request).await.into_parts();
     let answer = to_bytes(body, usize::MAX).await.unwrap_or_default();
-    // After an internal error nobody knows whether it was saved, so the key stays taken.
-    if parts.status != StatusCode::INTERNAL_SERVER_ERROR {
+    // While nobody knows whether the request was saved, the key stays taken.
+    let is_unknown = parts.status == StatusCode::INTERNAL_SERVER_ERROR || parts.status.is_server_error() && may_have_saved();
+    if !is_unknown {
         let stored = (parts.status == StatusCode::CREATED).then(|| if has_secret { without_secret(&answer) } else { answer.clone() });
-        service.settle_key(token, &key, stored.as_deref()).await?;
+        if let Err(error) = service.settle_key(token, key, stored.as_deref()).await {
+            // The answer is true all the same, and a repeated request is refused.
+            tracing::warn!(%error, "an idempotency key stays taken");
+        }
     }
-    Ok(Response::from_parts(parts, Body::from(answer)))
+    Response::from_parts(parts, Body::from(answer))
 }
 
 /// A new hook's secret must not be stored in the clear. Whoever lost the first answer learns the hook's id, and renews the secret.

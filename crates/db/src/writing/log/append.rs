@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::checksum;
 use crate::checkpoints::ReplacedText;
 use crate::conflicts::MergeRecord;
-use crate::{checkpoints, conflicts, returned_edits, suggestions};
+use crate::{checkpoints, conflicts, returned_edits};
 
 /// The rows of one batch, as the column arrays that the statement takes.
 #[derive(Debug, Default)]
@@ -66,17 +66,6 @@ impl Batch {
         self.by_server.push(by_server);
         self.cause.push(cause);
         self.base.push(base);
-    }
-
-    /// Returns a rejection for each document that has a row with one of these causes.
-    fn reject_stale(&self, stale: &[String]) -> Vec<AppendOutcome> {
-        let refused = |document: &Uuid| {
-            let mut causes =
-                self.document.iter().zip(&self.cause).filter(|(id, _)| *id == document).filter_map(|(_, cause)| cause.as_ref());
-            causes.any(|cause| stale.contains(cause))
-        };
-        let documents = self.documents.iter().filter(|document| refused(document));
-        documents.map(|document| AppendOutcome { document: *document, head: None, refused: Some("stale".into()) }).collect()
     }
 
     /// Claims a client for an account, starting at the last row. Claim each client at most once per document.
@@ -162,7 +151,7 @@ pub struct AppendOutcome {
     pub document: Uuid,
     /// The latest seq, if the rows were written.
     pub head: Option<i64>,
-    /// Why the rows were rejected: `closed`, `held`, `role`, `landed`, `stale` or `client`.
+    /// Why the rows were rejected: `closed`, `held`, `role`, `landed` or `client`.
     pub refused: Option<String>,
 }
 
@@ -193,11 +182,6 @@ pub async fn append(db: &mut PgConnection, batch: &Batch, at: OffsetDateTime) ->
         return append_rows(db, batch, at).await;
     }
     let mut tx = db.begin().await?;
-    let stale = suggestions::find_stale_causes(&mut tx, &batch.cause).await?;
-    if !stale.is_empty() {
-        // Documents without an outcome are retried in the next batch.
-        return Ok(batch.reject_stale(&stale));
-    }
     let appended = append_rows(&mut tx, batch, at).await?;
     write_side_effects(&mut tx, batch, &appended, at).await?;
     tx.commit().await?;
@@ -206,38 +190,40 @@ pub async fn append(db: &mut PgConnection, batch: &Batch, at: OffsetDateTime) ->
 
 /// Writes the side effects of appended rows in the same transaction.
 async fn write_side_effects(db: &mut PgConnection, batch: &Batch, appended: &[AppendOutcome], at: OffsetDateTime) -> sqlx::Result<()> {
-    let (mut documents, mut heads, mut rows) = (Vec::new(), Vec::new(), Vec::new());
-    for AppendOutcome { document, head, .. } in appended {
-        if let Some(head) = head {
-            documents.push(*document);
-            heads.push(*head);
-            rows.push(i64::try_from(batch.document.iter().filter(|other| *other == document).count()).unwrap_or(i64::MAX));
+    let seq_of = |document: &Uuid, nth: i32| {
+        let head = appended.iter().find(|outcome| outcome.document == *document)?.head?;
+        let rows = batch.document.iter().filter(|other| *other == document).count();
+        Some(head - i64::try_from(rows).ok()? + i64::from(nth))
+    };
+    for (index, document) in batch.document.iter().enumerate() {
+        if let Some(cause) = &batch.cause[index]
+            && let Some(seq) = seq_of(document, batch.nth[index])
+        {
+            let account = batch.account[index];
+            sqlx::query!(
+                "insert into landed (document, cause, seq, account, at) values ($1, $2, $3, $4, $5)",
+                document,
+                cause,
+                seq,
+                account,
+                at
+            )
+            .execute(&mut *db)
+            .await?;
+        }
+        if let Some(base) = batch.base[index].filter(|_| seq_of(document, 1).is_some()) {
+            sqlx::query!("update proposals set base = $2 where id = $1 and base < $2", document, base).execute(&mut *db).await?;
         }
     }
-    sqlx::query_file!(
-        "src/writing/log/riders.sql",
-        &batch.document,
-        &batch.nth,
-        &batch.cause as &[Option<String>],
-        &batch.base as &[Option<i32>],
-        &documents,
-        &heads,
-        &rows,
-        &batch.account as &[Option<Uuid>],
-        at,
-    )
-    .execute(&mut *db)
-    .await?;
     for (document, nth, replaced) in &batch.replaced_texts {
-        let Some(index) = documents.iter().position(|one| one == document) else { continue };
-        let seq = heads[index] - rows[index] + i64::from(*nth) - 1;
-        checkpoints::insert_replaced(&mut *db, ProposalId(*document), seq, replaced, at).await?;
+        let Some(seq) = seq_of(document, *nth) else { continue };
+        checkpoints::insert_replaced(&mut *db, ProposalId(*document), seq - 1, replaced, at).await?;
     }
     for (document, nth, clients) in &batch.returned {
-        let Some(index) = documents.iter().position(|one| one == document) else { continue };
-        returned_edits::insert(&mut *db, ProposalId(*document), heads[index] - rows[index] + i64::from(*nth), clients).await?;
+        let Some(seq) = seq_of(document, *nth) else { continue };
+        returned_edits::insert(&mut *db, ProposalId(*document), seq, clients).await?;
     }
-    for (document, merge) in batch.merges.iter().filter(|(document, _)| documents.contains(document)) {
+    for (document, merge) in batch.merges.iter().filter(|(document, _)| seq_of(document, 1).is_some()) {
         if let Some(arrival) = &merge.arrival {
             conflicts::insert_arrival(&mut *db, ProposalId(*document), arrival).await?;
         }

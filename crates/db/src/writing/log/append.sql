@@ -1,5 +1,4 @@
 -- Appends the rows of one turn that are not plain, or that plain.sql has not let in; see append.rs. A document is written whole or refused whole.
--- What only few of them need is in riders.sql.
 with batch as materialized (
     select document, nth, bytes, crc, account, own, cause
     from unnest($1::uuid[], $2::int[], $3::bytea[], $4::int[], $5::uuid[], $6::boolean[], $7::text[])

@@ -46,3 +46,36 @@ pub async fn find_rest(db: impl PgExecutor<'_>, merged: ProposalId, writer: Acco
     );
     Ok(query.fetch_optional(db).await?.map(|row| (ProposalId(row.id), row.number)))
 }
+
+/// Finds the number of the proposal to which a merge moved the edits that the merged proposal's log ends with.
+pub async fn find_rest_number(db: impl PgExecutor<'_>, merged: ProposalId) -> sqlx::Result<Option<i32>> {
+    let query = sqlx::query_scalar!(
+        "
+        select rest.number
+        from proposals as merged
+        join proposals as rest on rest.design = merged.design and rest.left_out_of = merged.merged_version
+        where merged.id = $1
+            -- up to format 0085, a merge took those edits out of the log by a restore without an account
+            and not exists (select from updates where document = $1 and seq = head($1) and account is null and exists (
+                select from checkpoints where document = $1 and seq = updates.seq - 1 and replaced
+            ))
+        ",
+        merged.0,
+    );
+    query.fetch_optional(db).await
+}
+
+/// Finds the title that a design's first merge left out and gave to this proposal, unless either has been renamed since.
+pub async fn find_left_out_title(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar!(
+        "
+        select proposals.title
+        from proposals
+        join designs on designs.id = proposals.design
+        join versions as first on first.design = designs.id and first.number = 1 and first.title = designs.title
+        where proposals.id = $1 and proposals.left_out_of = 1 and not exists (select from history where proposal = $1 and verb = 'renamed')
+        ",
+        proposal.0,
+    );
+    query.fetch_optional(db).await
+}

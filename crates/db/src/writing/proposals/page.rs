@@ -57,6 +57,7 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             next: None,
             left_out: None,
             moved_edits: None,
+            rest: None,
         })
     })
     .transpose()

@@ -1,11 +1,12 @@
 //! Accepts and rejects suggestions. Accepting is one edit by the person who accepts, and needs the words of every passage to be unchanged.
 //!
-//! A request to accept names the edition of the suggestion that the person saw, and applies only if that edition is still current. The room
-//! commits the edit and the acceptance together.
+//! A request to accept names the edition of the suggestion that the person saw, and applies only if that edition is still current. The edit
+//! and the acceptance commit together.
 
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, RejectSuggestion};
 use async_trait::async_trait;
 use bus::Hint;
+use db::context::ProposalContext;
 use db::inbox::DoneFilter;
 use db::suggestions::SuggestionRow;
 use model::account::Caller;
@@ -16,10 +17,12 @@ use model::inbox::ThreadHandover;
 use model::role::Permission;
 use model::suggestion::SuggestionState;
 use model::token::Scope;
-use rooms::{RangeReplacement, RoomError, ServerEdit};
+use rooms::{RangeReplacement, RoomError, TextChange};
 
 use super::locate::LocatedEdit;
 use crate::access::{Grant, has_scope, require_scope};
+use crate::change::Change;
+use crate::change::edit::{Rider, TextEdit};
 use crate::discussion::threads::assign::pass_turn;
 use crate::discussion::threads::replies::end_turn;
 use crate::discussion::threads::resolve::resolve_unless_follow_up;
@@ -94,33 +97,37 @@ impl Service {
         let edits = db::suggestions::list_edits(&self.db, &[thread]).await?;
         let (_, places) = self.locate_edits(proposal, edits, &[thread]).await?;
         let swaps: Option<Vec<RangeReplacement>> = places.into_iter().map(replacement).collect();
-        let swap = rooms::TextChange::Replace(swaps.ok_or(RoomError::Outdated)?);
-        self.rooms.edit(proposal, ServerEdit { account: Some(grant.account), cause: Some(row.cause(resolves)), change: swap }).await?;
-        self.record_token_edit(grant, proposal).await?;
-        if !resolves {
-            return self.return_to_starter(grant, thread).await;
-        }
-
-        // The log has checked the role and stored the edit, so nothing may refuse the rest.
-        let mut change = self.change_without_role().await?;
-        // Otherwise an earlier reply's author would seem to have accepted it once its starter is its resolver.
-        if row.by.id == Some(grant.account) {
-            db::threads::mark_answered(&mut change.tx, thread, grant.account, change.at).await?;
-        }
-        change.clear_notifications(DoneFilter { account: Some(grant.account), thread: Some(thread), ..DoneFilter::default() }).await?;
-        let (team, id) = (grant.team, proposal);
-        for hint in [Hint::Proposal { team, id }, Hint::Designs { team }, Hint::Threads { team, id }] {
-            change.broadcast(hint);
-        }
-        change.commit().await
+        let edit = TextEdit::new(TextChange::Replace(swaps.ok_or(RoomError::Outdated)?)).caused_by(row.cause());
+        self.edit_text(grant, proposal, edit.with(Acceptance { thread, edition: row.edition, resolves })).await?;
+        Ok(())
     }
+}
 
-    async fn return_to_starter(&self, grant: Grant, thread: ThreadId) -> Result<()> {
-        let (mut change, context, _) = self.change_thread(grant, thread).await?;
-        db::threads::mark_answered(&mut change.tx, thread, grant.account, change.at).await?;
-        let authors = authors(&mut *change.tx, &context, i64::MAX).await?;
-        pass_turn(&mut change, context.proposal, thread, &authors, ThreadHandover::Answered).await?;
-        change.commit().await
+/// The acceptance of a suggestion, and whose turn it is in its thread afterwards.
+struct Acceptance {
+    thread: ThreadId,
+    edition: i32,
+    resolves: bool,
+}
+
+#[async_trait]
+impl Rider for Acceptance {
+    async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
+        let (thread, me) = (self.thread, change.by.account);
+        let row = db::suggestions::lock(&mut change.tx, thread).await?;
+        let row = row.filter(|row| (row.state, row.edition) == (SuggestionState::Open, self.edition)).ok_or(RoomError::Outdated)?;
+        db::suggestions::update_state(&mut change.tx, thread, SuggestionState::Accepted).await?;
+        change.broadcast(Hint::Threads { team: context.team, id: context.proposal });
+        // Without the mark, an earlier reply's author would seem to have accepted a suggestion that its own writer resolves.
+        if !self.resolves || row.by.id == Some(me) {
+            db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
+        }
+        if !self.resolves {
+            let authors = authors(&mut *change.tx, context, i64::MAX).await?;
+            return pass_turn(change, context.proposal, thread, &authors, ThreadHandover::Answered).await;
+        }
+        resolve_unless_follow_up(change, thread).await?;
+        change.clear_notifications(DoneFilter { account: Some(me), thread: Some(thread), ..DoneFilter::default() }).await
     }
 }
 

@@ -98,7 +98,7 @@ pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId
     Ok(())
 }
 
-/// Resolves the thread of a suggestion that was just rejected or withdrawn. A follow-up stays open until somebody says that it is done.
+/// Resolves the thread of a suggestion that was just decided or withdrawn. A follow-up stays open until somebody says that it is done.
 pub(crate) async fn resolve_unless_follow_up(change: &mut Change, thread: ThreadId) -> sqlx::Result<()> {
     if db::decisions::is_follow_up(&mut *change.tx, thread).await? {
         return Ok(());

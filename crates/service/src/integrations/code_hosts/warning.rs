@@ -27,12 +27,14 @@ impl Service {
     }
 
     async fn warn_of_status(&self, host: &ConnectionRow, due: &DueDelivery, why: &str) -> Result<()> {
-        let Some(name) = pull_requests::mark_unset(&self.db, due.id, why).await? else { return Ok(()) };
+        let mut change = self.change_without_role().await?;
+        let Some(name) = pull_requests::mark_unset(&mut *change.tx, due.id, why).await? else { return change.commit().await };
         let text = format!(
             "Quorum cannot set the status of {name} for the team {}, at {}. {why}\n\nThe pull request keeps its earlier status, so it might \
              be merged although its design does not allow that. Others may be affected too. Quorum keeps trying, and lists its attempts at",
             host.slug, host.label
         );
-        self.tell_admins(host, "Quorum cannot set the status of a pull request", &text).await
+        self.tell_admins(&mut change, host, "Quorum cannot set the status of a pull request", &text).await?;
+        change.commit().await
     }
 }

@@ -15,12 +15,13 @@ use model::inbox::InboxDetail;
 use model::role::Permission;
 use model::thread::Kind;
 use platform::clock::fresh_id;
-use rooms::{CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
+use rooms::{CommittedText, RangeReplacement, RoomError, TextChange};
 use sha2::{Digest, Sha256};
 use sqlx::PgConnection;
 
 use crate::access::Grant;
 use crate::blocking::run_cpu;
+use crate::change::edit::TextEdit;
 use crate::discussion::threads::locate::LocatedPassage;
 use crate::discussion::threads::start::{check_thread_limit, new_row, notify_authors};
 use crate::people::account_limits::Cost;
@@ -83,17 +84,11 @@ impl Service {
         let EditRow { range, passage, replacement } = edit;
         // Two requests of one double click read the same text, and must write once.
         let hash = Sha256::new().chain_update(&range.start).chain_update(&replacement).finalize();
-        let cause = Some(format!("architecture {seq} {}", HEXLOWER.encode(&hash)));
-        let change = TextChange::Replace(vec![RangeReplacement { range, original: passage.quote, replacement }]);
-        match self.rooms.edit(proposal, ServerEdit { account: Some(grant.account), cause, change }).await {
-            Err(RoomError::Outdated) => return Ok(false),
-            other => other?,
-        };
-        // The log has checked the role and stored the edit, so nothing may refuse the rest.
-        let mut change = self.change_without_role().await?;
-        change.broadcast(Hint::Proposal { team: grant.team, id: proposal });
-        change.commit().await?;
-        Ok(true)
+        let edit = TextEdit::new(TextChange::Replace(vec![RangeReplacement { range, original: passage.quote, replacement }]));
+        match self.edit_text(grant, proposal, edit.caused_by(format!("architecture {seq} {}", HEXLOWER.encode(&hash)))).await {
+            Err(RoomError::Outdated) => Ok(false),
+            edited => Ok(edited.map(|_| true)?),
+        }
     }
 
     /// Returns the open suggestion that makes this edit, and creates it if there is none.

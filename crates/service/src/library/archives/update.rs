@@ -2,6 +2,7 @@
 
 use api::archives::{UpdateFromFile, Updated};
 use async_trait::async_trait;
+use db::context::ProposalContext;
 use db::sources::{SentFile, SourceRow};
 use model::account::Caller;
 use model::error::AppError;
@@ -11,24 +12,27 @@ use model::proposal::why::FROM_FILE;
 use model::role::Permission;
 use model::sentence::join_with_others;
 use model::token::Scope;
+use rooms::RoomError;
 use rooms::reconcile::picture_conflicts;
 
 use super::authors::Authors;
 use super::file::{self, check_commit};
 use crate::access::{Grant, require_scope};
-use crate::blocking::run_cpu;
 use crate::change::Change;
+use crate::change::edit::{Rider, TextEdit};
 use crate::library::designs::{InitialChanges, ProposalDraft};
-use crate::writing::pictures::{self, require_editable};
+use crate::writing::edits::merging;
+use crate::writing::pictures::{self, PictureChanges, require_editable};
+use crate::writing::state::require_not_archived;
 use crate::{Error, Handle, Result, Service};
 
 mod pushed;
 mod undone;
 
 /// A file as it is now, and as Quorum last had it.
-struct FileChange<'a> {
+struct FileChange {
     design: DesignId,
-    request: &'a UpdateFromFile,
+    request: UpdateFromFile,
     source: SourceRow,
     base: (String, PictureMap),
     text: String,
@@ -59,7 +63,7 @@ impl Handle<UpdateFromFile> for Service {
         });
         let text = archive::export::as_stored(&file.text, |key| !pictures.contains_key(key) && !base.1.contains_key(key));
         let open = pushed_to.or(source.open).map(ProposalId);
-        let file = FileChange { design, request: &request, source, base, text, pictures, authors };
+        let file = FileChange { design, request, source, base, text, pictures, authors };
         let Some(proposal) = open else { return self.open_proposal(grant, &file).await };
         let own = self.authorize_update(caller, proposal).await;
         if pushed_to.is_some() && file.is(&file.base.0, &file.base.1) {
@@ -67,7 +71,7 @@ impl Handle<UpdateFromFile> for Service {
         }
         let grant = own?;
         match self.close_if_undone(grant, proposal, &file).await? {
-            None => self.update_proposal(grant, proposal, &file).await,
+            None => self.update_proposal(grant, proposal, file).await,
             closed => Ok(Updated { closed, ..Updated::default() }),
         }
     }
@@ -84,7 +88,7 @@ impl Service {
         Ok(accepted.map(|accepted| (accepted.text, accepted.pictures.0)))
     }
 
-    async fn open_proposal(&self, grant: Grant, file: &FileChange<'_>) -> Result<Updated> {
+    async fn open_proposal(&self, grant: Grant, file: &FileChange) -> Result<Updated> {
         let version = db::designs::find(&self.db, file.design).await?.map(|design| design.version);
         let accepted = db::versions::find_by_number(&self.db, file.design, version.unwrap_or_default()).await?;
         let accepted = accepted.map(|accepted| accepted.pictures.0).unwrap_or_default();
@@ -113,40 +117,59 @@ impl Service {
         })
     }
 
-    /// The authors are stored first and the file last. If this stops in between, sending the file again completes it.
-    async fn update_proposal(&self, grant: Grant, proposal: ProposalId, file: &FileChange<'_>) -> Result<Updated> {
-        let (base, text, live) = (file.base.0.clone(), file.text.clone(), self.rooms.read(proposal).await?.text);
-        let clashes = run_cpu(text.len(), move || !render::merge_texts(&base, &text, &live).conflicts.is_empty()).await?;
-        let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
+    async fn update_proposal(&self, grant: Grant, proposal: ProposalId, file: FileChange) -> Result<Updated> {
+        let context = self.proposal_context(proposal).await?;
+        require_not_archived(context.archived)?;
         require_editable(&context)?;
-        let new = pictures::changed(&context.pictures, &pictures::changed(&file.base.1, &file.pictures));
-        if clashes || pictures::changed(&file.base.1, &context.pictures).keys().any(|key| new.contains_key(key)) {
-            let message = format!(
-                "The file and P-{} have changed the same sentence or picture. Make them agree, or close the proposal.",
-                context.number
-            );
-            return Err(Error::conflict("text-conflict", message));
+        let (updated, has_pictures) =
+            (Updated { proposal: Some(context.number), ..Updated::default() }, !file.new_pictures(&context)?.is_empty());
+        let edit = merging(file.base.0.clone(), file.text.clone()).await?.or_else(|| has_pictures.then(TextEdit::without_words));
+        if let Some(edit) = edit {
+            return match self.edit_text(grant, proposal, edit.with(file)).await {
+                Err(RoomError::Outdated) => Err(text_conflict(&context)),
+                edited => Ok(edited.map(|_| updated)?),
+            };
         }
-        if file.source.fingerprint.as_ref() == Some(&file.request.fingerprint) && file.text == file.base.0 && new.is_empty() {
-            return Ok(Updated { proposal: Some(context.number), ..Updated::default() });
+        if file.source.fingerprint.as_ref() != Some(&file.request.fingerprint) {
+            let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
+            require_editable(&context)?;
+            file.write(&mut change, &context).await?;
+            change.commit().await?;
         }
-        file.authors.record(&mut change, proposal).await?;
-        change.sync_review_requests(proposal, Some(grant.account)).await?;
-        change.commit().await?;
-        self.merge_text(grant, proposal, file.base.0.clone(), file.text.clone()).await?;
-        self.change_pictures(grant, proposal, &new, &[]).await?;
-        let (mut change, _) = self.change_proposal(grant, proposal).await?;
-        file.remember(&mut change, Some(proposal), None).await?;
-        // The reason is the authors' once they have changed it.
-        if context.why.is_empty() || context.why.starts_with(FROM_FILE) {
-            db::proposals::update_why(&mut change.tx, proposal, &file.describe()).await?;
-        }
-        change.commit().await?;
-        Ok(Updated { proposal: Some(context.number), ..Updated::default() })
+        Ok(updated)
     }
 }
 
-impl FileChange<'_> {
+fn text_conflict(context: &ProposalContext) -> Error {
+    let number = context.number;
+    let message = format!("The file and P-{number} have changed the same sentence or picture. Make them agree, or close the proposal.");
+    Error::conflict("text-conflict", message)
+}
+
+#[async_trait]
+impl Rider for FileChange {
+    async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
+        let proposal = context.proposal;
+        PictureChanges::setting(self.new_pictures(context)?).write(change, context).await?;
+        self.authors.record(change, proposal).await?;
+        change.sync_review_requests(proposal, Some(change.by.account)).await?;
+        self.remember(change, Some(proposal), None).await?;
+        // The reason is the authors' once they have changed it.
+        if context.why.is_empty() || context.why.starts_with(FROM_FILE) {
+            db::proposals::update_why(&mut change.tx, proposal, &self.describe()).await?;
+        }
+        Ok(())
+    }
+}
+
+impl FileChange {
+    /// Returns the pictures that the file has changed and the proposal lacks. Fails if the proposal has changed one of them too.
+    fn new_pictures(&self, context: &ProposalContext) -> Result<PictureMap> {
+        let new = pictures::changed(&context.pictures, &pictures::changed(&self.base.1, &self.pictures));
+        let clashes = pictures::changed(&self.base.1, &context.pictures).keys().any(|key| new.contains_key(key));
+        if clashes { Err(text_conflict(context)) } else { Ok(new) }
+    }
+
     fn is(&self, text: &str, pictures: &PictureMap) -> bool {
         self.text == text && pictures::changed(pictures, &self.pictures).is_empty()
     }

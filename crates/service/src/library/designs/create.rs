@@ -21,6 +21,7 @@ use rooms::log;
 use rooms::log::InitialContent;
 
 use super::seed::seed;
+use super::title;
 use crate::access::Grant;
 use crate::blocking::{run_cpu, turn_to_store};
 use crate::library::history::Event;
@@ -144,6 +145,7 @@ impl Service {
         let (state, text) = run_cpu(text.len(), move || (seed(&text), text)).await?;
         let (state, imported) = (state?, format.map(serde_json::to_value).transpose()?);
         let (design, proposal) = (DesignId(fresh_id()), ProposalId(fresh_id()));
+        let follows_heading = title::find_heading(&text).await?.is_some_and(|heading| heading == title);
 
         let _turn = turn_to_store(text.len()).await;
         // Taking a number updates the team's row.
@@ -160,6 +162,7 @@ impl Service {
         let number = db::designs::next_number(&mut change.tx, team).await?;
         let new = db::designs::NewDesign { id: design, team, number, title: &title, owner, imported: imported.as_ref(), kind, at };
         db::designs::insert(&mut change.tx, new).await?;
+        db::designs::update_title_follows(&mut change.tx, design, follows_heading).await?;
         change.record(design, &event);
         if restricted {
             // Before the text is stored, because a picture that an unrestricted design has held is the team's for good.

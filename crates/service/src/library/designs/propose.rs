@@ -42,6 +42,15 @@ pub(crate) struct InitialChanges {
     pub edited: String,
 }
 
+/// The row of a proposal that begins with an accepted version.
+pub(crate) struct Fork<'a> {
+    pub design: DesignId,
+    pub title: &'a str,
+    pub why: &'a str,
+    pub base: i32,
+    pub opener: AccountId,
+}
+
 /// A proposal that was just opened.
 pub(crate) struct OpenedProposal {
     pub id: ProposalId,
@@ -79,21 +88,10 @@ impl Service {
 
     /// Does the same, and leaves the change open for what must be stored together with the proposal.
     pub(crate) async fn begin_fork(&self, grant: Grant, design: DesignId, draft: ProposalDraft<'_>) -> Result<(Change, OpenedProposal)> {
-        self.begin_fork_for(grant, grant.account, design, draft).await
-    }
-
-    /// Does the same in the name of the `account` that wrote the changes.
-    pub(crate) async fn begin_fork_for(
-        &self,
-        grant: Grant,
-        account: AccountId,
-        design: DesignId,
-        draft: ProposalDraft<'_>,
-    ) -> Result<(Change, OpenedProposal)> {
         // Under the design's lock, a merge is either forked from or arrives later by its job.
         let (mut change, current) = self.change_design(grant, design).await?;
         require_not_over(current.state)?;
-        let (id, title, base, at) = (ProposalId(fresh_id()), draft.title, current.version, change.at);
+        let (title, base, at, account) = (draft.title, current.version, change.at, grant.account);
         let state = db::versions::find_state(&mut *change.tx, design, base).await?.ok_or_else(not_accepted_yet)?;
         let initial_edit = match draft.changes {
             Some(changes) => match apply_changes(&state, base, changes, self.rooms.limits().text_bytes).await? {
@@ -108,11 +106,7 @@ impl Service {
             }
             None => (InitialContent::Fork(&state), [].as_slice()),
         };
-        let number = db::designs::next_proposal_number(&mut change.tx, design, at).await?;
-        let new = db::proposals::NewProposal { id, design, number, title, why: draft.why, base, by: account, at };
-        db::proposals::insert(&mut change.tx, new).await?;
-        db::practices::copy_answers(&mut change.tx, id, (design, base)).await?;
-        log::create(&mut change.tx, id, grant.team, start, at).await?;
+        let (id, number) = change.insert_fork(Fork { design, title, why: draft.why, base, opener: account }, start).await?;
         db::conflicts::insert(&mut change.tx, id, conflicts, at).await?;
         if let Some(InitialEdit { text, .. }) = &initial_edit {
             let checkpoint = Checkpoint { document: id, seq: FIRST_SEQ, began: at, ended: at, authors: vec![account], text: text.clone() };
@@ -120,10 +114,28 @@ impl Service {
         }
         change.set_pictures(design, id, &draft.pictures).await?;
         change.notify_named(id, MentionContext::Reason, draft.why, &[]).await?;
-        // Backlinks cover the text of the newest open proposal, which is now this one.
-        change.queue(Job::Index { design });
-        change.record(Subject { design, proposal: Some(id) }, &Event::Proposed { title: title.into() });
+        change.announce_fork(id, (design, base), title).await?;
         Ok((change, OpenedProposal { id, number, conflicts: u32::try_from(conflicts.len()).unwrap_or(u32::MAX) }))
+    }
+}
+
+impl Change {
+    /// Stores a proposal with its log, and returns its id and number. The design must be locked.
+    pub async fn insert_fork(&mut self, fork: Fork<'_>, start: InitialContent<'_>) -> Result<(ProposalId, i32)> {
+        let (Fork { design, title, why, base, opener }, id, at) = (fork, ProposalId(fresh_id()), self.at);
+        let number = db::designs::next_proposal_number(&mut self.tx, design, at).await?;
+        db::proposals::insert(&mut self.tx, db::proposals::NewProposal { id, design, number, title, why, base, by: opener, at }).await?;
+        log::create(&mut self.tx, id, self.by.team, start, at).await?;
+        Ok((id, number))
+    }
+
+    /// Gives a new proposal the checklist answers of its merged base, and records that it was opened.
+    pub async fn announce_fork(&mut self, id: ProposalId, (design, base): (DesignId, i32), title: &str) -> Result<()> {
+        db::practices::copy_answers(&mut self.tx, id, (design, base)).await?;
+        // Backlinks cover the text of the newest open proposal, which is now this one.
+        self.queue(Job::Index { design });
+        self.record(Subject { design, proposal: Some(id) }, &Event::Proposed { title: title.into() });
+        Ok(())
     }
 }
 

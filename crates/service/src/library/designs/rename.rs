@@ -9,6 +9,7 @@ use model::input::text_fields;
 use model::role::Permission;
 use model::token::Scope;
 
+use super::title;
 use crate::change::Change;
 use crate::jobs::Job;
 use crate::library::history::Event;
@@ -48,10 +49,6 @@ async fn rename(mut change: Change, design: DesignId, from: String, title: &str)
     if from == title {
         return Ok(());
     }
-    db::designs::update_title(&mut change.tx, design, title, change.at).await?;
-    db::designs::update_title_follows(&mut change.tx, design, false).await?;
-    // The indexer notices if the new title equals the first heading.
-    change.queue(Job::Index { design });
-    change.record(design, &Event::Renamed { from, to: title.into() });
+    title::rename(&mut change, design, from, title).await?;
     change.commit().await
 }

@@ -32,25 +32,27 @@ impl Handle<AskForAccess> for Service {
         let readers = db::access_requests::list_deciders(&mut *change.tx, grant.team, design).await?;
         notify(&mut change, design, &readers, InboxReason::AccessAsked).await?;
         change.log(Action::AccessAsked, caller.account, &format!("D-{number} of {team}"));
-        if readers.is_empty() { self.commit_and_ask_admins(change, &team, number).await } else { change.commit().await }
+        if readers.is_empty() {
+            self.ask_admins(&mut change, &team, number).await?;
+        }
+        change.commit().await
     }
 }
 
 impl Service {
     /// An inbox entry would show the design's title, so admins get a notice. Its e-mail names nobody, because it outlasts an erasure.
-    async fn commit_and_ask_admins(&self, mut change: Change, team: &str, number: i32) -> Result<()> {
+    async fn ask_admins(&self, change: &mut Change, team: &str, number: i32) -> Result<()> {
         for account in db::access_requests::list_admins(&mut *change.tx, change.by.team).await? {
             change.broadcast(Hint::Inbox { account });
         }
         let addresses = db::connections::list_admin_addresses(&mut *change.tx, change.by.team).await?;
-        change.commit().await?;
         let text = format!(
             "A member of the team {team} asks for access to the restricted design D-{number}, but none of its readers is an editor.\n\n\
              To answer, add yourself to its readers at {}",
             self.config.links.page(&format!("/teams/{team}/settings/access")),
         );
         for address in addresses {
-            self.queue_notice(&address, &format!("A request for access to D-{number} needs an admin"), &text).await;
+            change.mail_notice(&address, &format!("A request for access to D-{number} needs an admin"), &text).await?;
         }
         Ok(())
     }

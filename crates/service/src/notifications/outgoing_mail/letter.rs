@@ -86,7 +86,7 @@ impl std::fmt::Display for Topic {
 }
 
 impl Letter {
-    pub(super) fn topic(&self) -> Topic {
+    pub(crate) fn topic(&self) -> Topic {
         match self {
             Self::Code { challenge, .. } => Topic::Code(challenge.clone()),
             Self::PasswordReset { account, .. } => Topic::PasswordReset(*account),
@@ -97,7 +97,7 @@ impl Letter {
         }
     }
 
-    pub(super) fn label(&self) -> &'static str {
+    pub(crate) fn label(&self) -> &'static str {
         match self {
             Self::Code { .. } => "Code",
             Self::PasswordReset { .. } => "Password link",
@@ -110,12 +110,12 @@ impl Letter {
     }
 
     /// Returns whether it makes the earlier e-mails of its topic useless.
-    pub(super) fn replaces_earlier(&self) -> bool {
+    pub(crate) fn replaces_earlier(&self) -> bool {
         matches!(self, Self::Code { .. } | Self::PasswordReset { .. } | Self::Invitation { .. } | Self::Test { .. })
     }
 
     /// Returns how long it is tried.
-    pub(super) fn lifetime(&self) -> Duration {
+    pub(crate) fn lifetime(&self) -> Duration {
         match self {
             Self::Code { .. } | Self::Test { .. } => CODE_LIFETIME,
             Self::PasswordReset { .. } => password_reset::LIFETIME,

@@ -25,17 +25,17 @@ impl Handle<CorrectAddress> for Service {
         }
         let mut change = self.change_as(caller).await?;
         lock_operator(&mut change, caller).await?;
-        self.set_address(change, account, Some(&email), vouch).await.map(drop)
+        Self::set_address(change, account, Some(&email), vouch).await.map(drop)
     }
 }
 
 impl Service {
     /// Corrects an address on the command line, and returns whether it has changed. Without `email` it only vouches.
     pub async fn correct_address(&self, account: AccountId, email: Option<&str>, vouch: bool) -> Result<bool> {
-        self.set_address(self.change_without_role().await?, account, email, vouch).await
+        Self::set_address(self.change_without_role().await?, account, email, vouch).await
     }
 
-    async fn set_address(&self, mut change: Change<NoRole>, account: AccountId, email: Option<&str>, vouch: bool) -> Result<bool> {
+    async fn set_address(mut change: Change<NoRole>, account: AccountId, email: Option<&str>, vouch: bool) -> Result<bool> {
         let before = lock_correctable(&mut change, account).await?;
         let email = identifiers::email(email.unwrap_or(&before.email))?;
         let is_new = email != before.email;
@@ -48,14 +48,13 @@ impl Service {
             db::accounts::confirm_email(&mut change.tx, account, email, change.at).await?;
             change.log(Action::EmailConfirmed, account, &format!("{email}, on the operator's word"));
         }
-        change.commit().await?;
         // A released address reaches nobody.
         if is_new && !before.email.ends_with("@released.invalid") {
             let text =
                 format!("The operator of this Quorum has changed your account's address to {email}. If you did not ask for it, tell them.");
-            self.queue_notice(&before.email, "The address of your Quorum account has changed", &text).await;
+            change.mail_notice(&before.email, "The address of your Quorum account has changed", &text).await?;
         }
-        Ok(is_new)
+        change.commit().await.map(|()| is_new)
     }
 }
 

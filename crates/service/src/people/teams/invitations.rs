@@ -50,8 +50,8 @@ impl Handle<Invite> for Service {
         let email = email.as_deref().map(str::trim).map(identifiers::email).transpose()?;
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
         let unsent = insert(&mut change, &slug, email, role).await?;
-        change.commit().await?;
-        Ok(self.send_invitation(unsent).await)
+        let link = self.send_invitation(&mut change, unsent).await?;
+        change.commit().await.map(|()| link)
     }
 }
 
@@ -84,18 +84,13 @@ impl Service {
         Ok(team.id)
     }
 
-    /// Returns the inviter's link. They can pass it on, so it is no error if the e-mail cannot be queued.
-    async fn send_invitation(&self, Unsent { id, email, secret }: Unsent) -> NewLink {
-        let mailed = match email.filter(|_| self.sends_mail()) {
-            Some(email) => self.queue_invitation(id, &email).await.is_ok(),
+    /// Returns the inviter's link. They can pass it on, so it is no error if the recipient has had too many e-mails.
+    async fn send_invitation(&self, change: &mut Change, Unsent { id, email, secret }: Unsent) -> Result<NewLink> {
+        let mailed = match email {
+            Some(email) => change.mail_within_limit(&email, Letter::Invitation { invitation: id }).await?,
             None => false,
         };
-        NewLink { link: self.config.links.invitation(&secret), mailed }
-    }
-
-    async fn queue_invitation(&self, invitation: InvitationId, email: &str) -> Result<()> {
-        self.limit_mail(email).await?;
-        self.queue_mail(email, Letter::Invitation { invitation }).await.map(drop)
+        Ok(NewLink { link: self.config.links.invitation(&secret), mailed })
     }
 
     /// Each e-mail has a link of its own. Only the mailbox gets it, so using it proves the address.
@@ -109,7 +104,7 @@ impl Service {
     }
 }
 
-/// An invitation whose e-mail waits for the commit.
+/// An invitation whose e-mail is not queued yet.
 struct Unsent {
     id: InvitationId,
     email: Option<String>,

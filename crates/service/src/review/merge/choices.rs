@@ -5,12 +5,14 @@ use async_trait::async_trait;
 use db::threads::ThreadRow;
 use model::account::Caller;
 use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
-use model::ids::ThreadId;
+use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
 use model::thread::{Kind, Outcome};
+use rooms::document::Document;
 use time::{Date, Duration};
 
 use super::conclusions::{Conclusions, plain_words};
+use super::later_threads;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::review::decisions::words::FirstWords;
 use crate::{Handle, Result, Service};
@@ -27,7 +29,8 @@ impl Handle<GetMergeChoices> for Service {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
         let conclusions = Conclusions::load(&self.db, proposal).await?;
-        let mut rows: Vec<ThreadRow> = rows.into_iter().filter(|row| conclusions.is_sorted(row)).collect();
+        let later = self.list_later_threads(proposal).await?;
+        let mut rows: Vec<ThreadRow> = rows.into_iter().filter(|row| conclusions.is_sorted(row) && !later.contains(&row.id)).collect();
         rows.sort_by_key(|row| (conclusions.meeting(row.id).map_or(Date::MAX, |meeting| meeting.day), row.created, row.id));
         let threads: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
         let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
@@ -46,6 +49,20 @@ impl Handle<GetMergeChoices> for Service {
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
         Ok(MergeChoices { points, people, summary, risks })
+    }
+}
+
+impl Service {
+    /// Lists the threads that a merge would move to a new proposal with the later edits.
+    async fn list_later_threads(&self, proposal: ProposalId) -> Result<Vec<ThreadId>> {
+        let newest = db::revisions::find_latest(&self.db, proposal).await?;
+        let Some(newest) = newest.filter(|newest| newest.has_later_edits) else { return Ok(Vec::new()) };
+        let live = self.rooms.read(proposal).await?;
+        if live.text == newest.text {
+            return Ok(Vec::new());
+        }
+        let later = later_threads::find(&mut *self.db.acquire().await?, proposal, newest.number, Document::dormant(live.state)?).await?;
+        Ok(later.into_iter().map(|thread| thread.id).collect())
     }
 }
 

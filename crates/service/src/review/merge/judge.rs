@@ -4,23 +4,15 @@ use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::gate::Gate;
 use model::proposal::ProposalState;
-use rooms::document::Document;
-use rooms::log;
 use sqlx::PgConnection;
 use time::OffsetDateTime;
 
 use crate::review::gate_input::{GateInput, gate_input_as_revised};
-use crate::review::revisions::has_content;
 use crate::writing::state::require_not_over;
 use crate::{Error, Result};
 
-/// Returns the newest revision, the gate's input and the current document, or fails if the revision cannot be merged.
-pub(super) async fn require_mergeable(
-    tx: &mut PgConnection,
-    context: &ProposalContext,
-    revision: i32,
-    now: OffsetDateTime,
-) -> Result<(RevisionRow, GateInput, Document)> {
+/// Returns the newest revision, or fails unless that is the given revision, in review and based on the newest version.
+pub(super) async fn require_newest_in_review(tx: &mut PgConnection, context: &ProposalContext, revision: i32) -> Result<RevisionRow> {
     require_not_over(db::designs::find_state(&mut *tx, context.design).await?)?;
     let newest = db::revisions::find_latest(&mut *tx, context.proposal).await?;
     let newest = newest.filter(|_| context.state == ProposalState::InReview).ok_or_else(|| not_in_review(context.state))?;
@@ -28,14 +20,19 @@ pub(super) async fn require_mergeable(
     if context.base != context.version {
         return Err(base_moved(context.version));
     }
-    let mut document = log::load(&mut *tx, context.proposal).await?.document;
-    let text = document.text()?;
-    if !has_content(&newest, context, &text).await? {
-        return Err(text_moved_on(revision));
-    }
-    let gate_input = gate_input_as_revised(tx, context, &newest, now).await?;
+    Ok(newest)
+}
+
+/// Returns the gate's input, or fails unless the revision meets the gate.
+pub(super) async fn require_gate(
+    tx: &mut PgConnection,
+    context: &ProposalContext,
+    newest: &RevisionRow,
+    now: OffsetDateTime,
+) -> Result<GateInput> {
+    let gate_input = gate_input_as_revised(tx, context, newest, now).await?;
     let gate = gate_input.gate();
-    if gate.is_met() { Ok((newest, gate_input, document)) } else { Err(gate_not_met(&gate)) }
+    if gate.is_met() { Ok(gate_input) } else { Err(gate_not_met(&gate)) }
 }
 
 fn require_newest(newest: &RevisionRow, revision: i32) -> Result<()> {
@@ -68,7 +65,7 @@ fn base_moved(version: i32) -> Error {
     Error::conflict("base-moved", message)
 }
 
-fn text_moved_on(revision: i32) -> Error {
+pub(super) fn text_moved_on(revision: i32) -> Error {
     let message = format!(
         "The text, its title or a picture changed after revision {revision} was sent. Send a new revision, restore revision {revision}, or merge \
          without the later changes."
@@ -76,6 +73,6 @@ fn text_moved_on(revision: i32) -> Error {
     Error::conflict("text-moved-on", message)
 }
 
-pub(super) fn gate_not_met(gate: &Gate) -> Error {
+fn gate_not_met(gate: &Gate) -> Error {
     Error::conflict("gate-not-met", format!("This text cannot be merged yet. {}", gate.unmet_reasons()))
 }

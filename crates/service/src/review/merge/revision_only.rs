@@ -1,97 +1,106 @@
-//! Merges a revision although the text was edited since, and moves those edits into a new proposal.
+//! The edits after a revision, which its merge leaves out and moves to a new proposal. The merged proposal's log stays as it is.
 
-use api::proposals::{MergeProposal, MergeRevisionOnly};
-use async_trait::async_trait;
-use bus::Hint;
-use db::log::DocumentState;
-use model::account::Caller;
-use model::gate::{Gate, GateFacts};
-use model::ids::ProposalId;
+use db::checkpoints::{Checkpoint, CheckpointReason};
+use db::context::ProposalContext;
+use db::returned_edits::UnnamedEdits;
+use db::revisions::RevisionRow;
+use model::ids::{AccountId, ProposalId};
 use model::picture::PictureMap;
-use model::proposal::MergeResult;
 use model::proposal::why::AFTER_REVISION;
-use model::revision::ComparisonSide;
-use model::role::Permission;
+use rooms::document::{Damaged, Document};
+use rooms::lineage::{self, VersionStep};
+use rooms::log::InitialContent;
 
-use super::judge::gate_not_met;
-use crate::access::Grant;
-use crate::library::designs::{InitialChanges, OpenedProposal, ProposalDraft};
-use crate::writing::pictures;
-use crate::{Error, Handle, Result, Service};
+use super::PreparedMerge;
+use super::later_threads::{self, LaterThread};
+use crate::blocking::run_cpu;
+use crate::change::Change;
+use crate::library::designs::{FIRST_SEQ, Fork};
+use crate::library::history::Event;
+use crate::writing::pictures::{self, PictureChanges};
+use crate::{Error, Result};
 
-#[async_trait]
-impl Handle<MergeRevisionOnly> for Service {
-    /// Holds the text, restores the revision, merges it and opens the new proposal. If the merge is refused, the later text is restored.
-    /// The later text is also on the timeline, so a crash in between loses nothing.
-    async fn handle(&self, caller: &Caller, request: MergeRevisionOnly) -> Result<MergeResult> {
-        let (proposal, revision, sent) = (request.proposal, request.revision, ComparisonSide::Revision(request.revision));
-        let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
-        let gate = Gate::evaluate(&GateFacts { text_as_revised: true, ..self.current_gate_input(proposal).await?.facts });
-        if !gate.is_met() {
-            return Err(gate_not_met(&gate));
-        }
-        self.require_editable(proposal).await?;
-        let later_pictures = self.load_shown_side(proposal, ComparisonSide::Live).await?.pictures;
-        let pictures = pictures::changed(&self.load_side(proposal, sent).await?.pictures, &later_pictures);
-        self.restore_pictures(grant, proposal, sent).await?;
-        self.pause_typing(grant, proposal, true).await?;
-        let (later, merged) = match self.restore_words(grant, proposal, sent, None).await {
-            Ok(later) => (later, self.handle(caller, MergeProposal::from(request)).await),
-            Err(error) => (None, Err(error)),
-        };
-        match merged {
-            Ok(merged) if later.is_some() || !pictures.is_empty() => {
-                let rest = self.move_later_edits(grant, proposal, revision, (later.unwrap_or(sent), pictures)).await?;
-                Ok(MergeResult { rest: Some(rest), ..merged })
+/// What a proposal has that its newest revision lacks.
+pub(super) struct LaterEdits {
+    title: String,
+    text: String,
+    /// The pictures that differ from the revision's.
+    pictures: PictureMap,
+    threads: Vec<LaterThread>,
+    /// The first writer first.
+    writers: Vec<AccountId>,
+    unnamed: Vec<UnnamedEdits>,
+}
+
+/// The proposal that has taken the later edits.
+pub(super) struct Rest {
+    id: ProposalId,
+    pub number: i32,
+    title: String,
+}
+
+impl LaterEdits {
+    /// Takes the later title, pictures and unknown writers away from the proposal, and updates the context.
+    ///
+    /// Returns `None` if only an accepted design was renamed, which is no part of any proposal.
+    pub async fn take(
+        change: &mut Change,
+        context: &mut ProposalContext,
+        newest: &RevisionRow,
+        mut live: Document,
+    ) -> Result<Option<Self>> {
+        let (proposal, text) = (context.proposal, live.text()?);
+        let pictures = pictures::changed(&newest.pictures, &pictures::shown_in(&text, &context.pictures).await?);
+        let title = db::proposals::find_info(&mut *change.tx, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?.title;
+        let is_renamed = context.version == 0 && context.title != newest.title;
+        if is_renamed {
+            // The history does not hear of a title that only followed the heading.
+            if db::designs::find_title(&mut *change.tx, proposal).await?.is_some_and(|row| !row.follows) {
+                change.record(context.design, &Event::Renamed { from: context.title.clone(), to: newest.title.clone() });
             }
-            Ok(merged) => Ok(merged),
-            Err(error) => {
-                if let Some(later) = later {
-                    self.restore_words(grant, proposal, later, None).await?;
-                }
-                self.pause_typing(grant, proposal, false).await?;
-                self.change_pictures(grant, proposal, &pictures, &[]).await?;
-                Err(error)
-            }
+            db::designs::update_title(&mut change.tx, context.design, &newest.title, change.at).await?;
         }
+        let sent = PictureChanges::back_to(&newest.text, &newest.pictures, context).await?;
+        db::pictures::unset_in_proposal(&mut change.tx, proposal, &sent.removed).await?;
+        db::pictures::set_in_proposal(&mut change.tx, proposal, &sent.set).await?;
+        *context = db::context::find(&mut *change.tx, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        if text == newest.text && pictures.is_empty() && !is_renamed {
+            return Ok(None);
+        }
+        let threads = later_threads::find(&mut change.tx, proposal, newest.number, live).await?;
+        let writers = db::authors::list_since(&mut *change.tx, proposal, newest.number).await?;
+        let unnamed = db::returned_edits::take_unnamed(&mut change.tx, proposal, newest.seq).await?;
+        Ok(Some(Self { title, text, pictures, threads, writers, unnamed }))
+    }
+
+    /// Opens the new proposal on the merge's version, which has this `state`, in the name of the edits' first writer.
+    pub async fn fork(self, change: &mut Change, merge: &PreparedMerge, state: Vec<u8>) -> Result<Rest> {
+        let Self { title, text, pictures, threads, writers, unnamed } = self;
+        let edited = run_cpu(text.len(), move || {
+            let client = lineage::unused_client(&state)?;
+            Ok::<_, Damaged>((lineage::advance(&state, &text, client)?, client, state, text))
+        });
+        let (VersionStep { update, state: edited_state }, client, state, text) = edited.await??;
+        // Which of several people wrote a word is no longer known in the new text.
+        let writer = writers.first().copied().filter(|_| writers.len() == 1 && unnamed.is_empty());
+        let opener = writers.first().copied().or(merge.context.by.id).unwrap_or(change.by.account);
+        let why = format!("{AFTER_REVISION}{}, which was merged without them.", merge.newest.number);
+        let fork = Fork { design: merge.context.design, title: &title, why: &why, base: merge.version, opener };
+        let (id, number) = change.insert_fork(fork, InitialContent::Moved { state: &state, update: &update, client, writer }).await?;
+        db::authors::insert(&mut change.tx, id, &writers, change.at).await?;
+        db::returned_edits::insert_unnamed(&mut change.tx, id, &unnamed).await?;
+        db::pictures::set_in_proposal(&mut change.tx, id, &pictures).await?;
+        later_threads::move_to(change, id, edited_state, threads).await?;
+        let first = Checkpoint { document: id, seq: FIRST_SEQ, began: change.at, ended: change.at, authors: writers, text };
+        db::checkpoints::insert_permanent(&mut *change.tx, &first, CheckpointReason::First).await?;
+        Ok(Rest { id, number, title })
     }
 }
 
-impl Service {
-    /// A key that arrived between the restore and the merge would refuse the merge.
-    async fn pause_typing(&self, grant: Grant, proposal: ProposalId, is_paused: bool) -> Result<()> {
-        let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
-        if is_paused {
-            pictures::require_editable(&context)?;
-            db::proposals::hold(&mut change.tx, proposal, grant.account, change.at).await?;
-            db::documents::update_state(&mut change.tx, proposal, DocumentState::Held).await?;
-        } else if context.state.is_open() {
-            db::proposals::release(&mut change.tx, proposal).await?;
-            db::documents::update_state(&mut change.tx, proposal, DocumentState::Open).await?;
-        }
-        change.commit().await
-    }
-
-    /// Opens the new proposal in the name of the edits' first writer, and returns its number.
-    async fn move_later_edits(
-        &self,
-        grant: Grant,
-        proposal: ProposalId,
-        revision: i32,
-        (later, pictures): (ComparisonSide, PictureMap),
-    ) -> Result<i32> {
-        let from = db::proposals::find_page(&self.db, proposal, grant.account, grant.role).await?;
-        let from = from.ok_or_else(|| Error::not_found("proposal"))?;
-        let base = self.load_side(proposal, ComparisonSide::Revision(revision)).await?.markdown;
-        let edited = self.load_side(proposal, later).await?.markdown;
-        let why = format!("{AFTER_REVISION}{revision}, which was merged without them.");
-        let draft = ProposalDraft { title: &from.title, why: &why, changes: Some(InitialChanges { base, edited }), pictures };
-        let writers = db::authors::list_since(&self.db, proposal, revision).await?;
-        let opener = writers.first().copied().unwrap_or(grant.account);
-        let (mut change, OpenedProposal { id, number, .. }) = self.begin_fork_for(grant, opener, from.design, draft).await?;
-        db::authors::insert(&mut change.tx, id, &writers, change.at).await?;
-        db::proposals::mark_left_out(&mut change.tx, id, proposal).await?;
-        change.broadcast(Hint::Proposal { team: grant.team, id: proposal });
-        change.commit().await.map(|()| number)
+impl Rest {
+    /// Ties the new proposal to the merge. Call it once the merge is recorded.
+    pub async fn announce(&self, change: &mut Change, merge: &PreparedMerge) -> Result<()> {
+        db::proposals::mark_left_out(&mut change.tx, self.id, merge.context.proposal).await?;
+        change.announce_fork(self.id, (merge.context.design, merge.version), &self.title).await
     }
 }

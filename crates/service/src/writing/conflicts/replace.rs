@@ -1,15 +1,13 @@
 //! Replaces the proposal's side of conflicts.
 
-use data_encoding::HEXLOWER;
-use model::account::Caller;
 use model::anchor::IndexedText;
 use model::conflict::Resolution;
 use model::ids::ProposalId;
-use rooms::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
-use sha2::{Digest, Sha256};
+use rooms::{AnchorRange, CommittedText, RangeReplacement, TextChange};
 
 use super::locate::LocatedConflict;
 use super::passage_changed;
+use crate::change::edit::TextEdit;
 use crate::{Result, Service};
 
 /// A stretch of anchored passages, in UTF-16 units. An empty passage is anchored to its neighbour, which can be another of them.
@@ -20,27 +18,19 @@ struct Stretch {
 }
 
 impl Service {
-    /// Makes one edit of the caller's, so that linked conflicts change together or not at all. They must be in text order.
+    /// Returns one edit, so that linked conflicts change together or not at all. They must be in text order.
     pub(super) async fn replace_passages(
         &self,
-        caller: &Caller,
         proposal: ProposalId,
         live: &CommittedText,
         located: &[LocatedConflict],
         resolution: &Resolution,
-    ) -> Result<()> {
+    ) -> Result<TextEdit> {
         let stretches = find_stretches(located, resolution).ok_or_else(passage_changed)?;
         let ranges = self.rooms.anchor(proposal, live.seq, stretches.iter().map(|stretch| stretch.range).collect()).await?;
         let text = IndexedText::new(&live.text);
         let replacements = stretches.iter().zip(ranges).map(|(stretch, range)| stretch.replacement(&text, range));
-        let change = TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?);
-        // A repeated request must not insert the text twice.
-        let texts: String = stretches.iter().flat_map(|stretch| &stretch.edits).map(|(_, text)| text.as_str()).collect();
-        let cause = located.first().map(|first| format!("conflict {} {}", first.conflict.id, HEXLOWER.encode(&Sha256::digest(&texts))));
-        match self.rooms.edit(proposal, ServerEdit { account: Some(caller.account), cause, change }).await {
-            Err(RoomError::Outdated) => Err(passage_changed()),
-            edited => Ok(edited.map(drop)?),
-        }
+        Ok(TextEdit::new(TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?)))
     }
 }
 

@@ -53,6 +53,9 @@ impl Service {
             return Ok(ProposalPage { next: facts.map(|facts| facts.next_step()), ..frame });
         };
         let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
+        if frame.state == ProposalState::Merged && newest.has_later_edits {
+            frame.rest = db::proposals::find_rest_number(&self.db, id).await?;
+        }
         if frame.state == ProposalState::Merged && frame.wrote {
             frame.moved_edits = self.find_moved_edits(caller, id, &newest.text).await?;
         }

@@ -63,13 +63,21 @@ impl Service {
         let accounts = writing.as_ref().map(|writing| writing.people.clone()).unwrap_or_default();
         let people = db::accounts::load_people(&self.db, &accounts).await?;
         let at = newest.map_or(origin.made, |newest| newest.at);
+        let (what, text) = if accounts.is_empty() {
+            ("Latest", ComparisonSide::Live)
+        } else if db::proposals::find_rest_number(&self.db, proposal).await?.is_some() {
+            let head = db::log::find_head(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+            ("made edits that the merge left out", ComparisonSide::At(head.seq))
+        } else {
+            ("made the latest edits", ComparisonSide::Live)
+        };
         Ok(TimelineEntry {
             kind: TimelineKind::Now,
             who: sorted_people(&accounts, &people),
-            what: if accounts.is_empty() { "Latest" } else { "made the latest edits" }.into(),
+            what: what.into(),
             began: writing.as_ref().map(|writing| writing.began),
             at: writing.map_or(at, |writing| writing.latest.max(at)),
-            text: Some(ComparisonSide::Live),
+            text: Some(text),
             before: None,
         })
     }

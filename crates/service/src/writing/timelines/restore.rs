@@ -3,17 +3,17 @@
 use api::proposals::RestoreRevision;
 use api::timelines::RestoreText;
 use async_trait::async_trait;
-use bus::Hint;
 use model::account::Caller;
-use model::ids::{AccountId, ProposalId};
+use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::timeline::RestoreResult;
-use rooms::ServerEdit;
+use rooms::TextChange;
 
-use crate::access::Grant;
-use crate::library::history::{Event, RestorePoint, Subject};
-use crate::writing::pictures;
+use crate::change::edit::TextEdit;
+use crate::library::designs::title::{RestoredTitle, find_heading};
+use crate::library::history::{Event, RestorePoint};
+use crate::writing::pictures::PictureChanges;
 use crate::writing::proposals::SideText;
 use crate::{Error, Handle, Result, Service};
 
@@ -32,47 +32,31 @@ impl Handle<RestoreRevision> for Service {
 }
 
 impl Service {
-    /// Replaces the live text with an earlier one, and its pictures with a revision's or a version's. Returns the text that was replaced, or `None` if the two are equal.
-    pub(crate) async fn restore_side(&self, caller: &Caller, proposal: ProposalId, to: ComparisonSide) -> Result<Option<ComparisonSide>> {
+    /// Replaces the live text with an earlier one, and its pictures with a revision's or a version's. The newest revision also brings back
+    /// its title, so that it can be merged. Returns the text that was replaced, or `None` if the two are equal.
+    async fn restore_side(&self, caller: &Caller, proposal: ProposalId, to: ComparisonSide) -> Result<Option<ComparisonSide>> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         self.require_editable(proposal).await?;
-        let to = self.restore_point(proposal, to).await?.side();
-        self.restore_pictures(grant, proposal, to).await?;
-        self.restore_words(grant, proposal, to, Some(caller.account)).await
-    }
-
-    pub(crate) async fn restore_pictures(&self, grant: Grant, proposal: ProposalId, to: ComparisonSide) -> Result<()> {
-        let SideText { markdown: text, pictures: then, .. } = self.load_shown_side(proposal, to).await?;
-        let now = pictures::shown_in(&text, &self.proposal_context(proposal).await?.pictures).await?;
-        let added: Vec<String> = now.keys().filter(|key| !then.contains_key(*key)).cloned().collect();
-        self.change_pictures(grant, proposal, &pictures::changed(&now, &then), &added).await
-    }
-
-    /// Without a `writer` the edit is Quorum's own, which a hold does not stop and which makes nobody an author.
-    pub(crate) async fn restore_words(
-        &self,
-        grant: Grant,
-        proposal: ProposalId,
-        to: ComparisonSide,
-        writer: Option<AccountId>,
-    ) -> Result<Option<ComparisonSide>> {
-        let (team, design) = (grant.team, self.proposal_context(proposal).await?.design);
-        let (text, to) = (self.load_side(proposal, to).await?.markdown, self.restore_point(proposal, to).await?);
+        let (to, context) = (self.restore_point(proposal, to).await?, self.proposal_context(proposal).await?);
+        let SideText { markdown: text, pictures, .. } = self.load_shown_side(proposal, to.side()).await?;
+        let pictures = PictureChanges::back_to(&text, &pictures, &context).await?;
+        let newest = db::revisions::find_latest(&self.db, proposal).await?;
+        // With another base, the design's title may come from the version that has arrived since.
+        let newest = newest.filter(|newest| to.side() == ComparisonSide::Revision(newest.number) && newest.base == context.base);
+        let title = RestoredTitle { heading: find_heading(&text).await?, title: newest.map(|newest| newest.title) };
+        let has_rows = !pictures.is_empty() || title.title.as_ref().is_some_and(|title| *title != context.title);
         if self.rooms.read(proposal).await?.text == text {
+            if has_rows {
+                self.edit_text(grant, proposal, TextEdit::without_words().with(pictures).with(title)).await?;
+            }
             return Ok(None);
         }
-        let (account, subject) = (Some(grant.account), Subject { design, proposal: Some(proposal) });
-        let entry = Event::TextRestored { to, before: None }.entry(team, subject, account, self.clock.now());
-        let edit = ServerEdit { account: writer, cause: None, change: rooms::TextChange::Restore(text.clone(), entry) };
-        let before = self.rooms.edit(proposal, edit).await? - 1;
-        self.follow_heading(proposal, &text).await?;
+        let entry = Event::TextRestored { to, before: None }.entry(grant.team, (&context).into(), Some(grant.account), self.clock.now());
+        let edit = TextEdit::new(TextChange::Restore(text, entry));
+        let edit = if has_rows { edit.with(pictures).with(title) } else { edit.followed_by(title) };
+        let before = self.edit_text(grant, proposal, edit).await? - 1;
         // Someone else may have restored the same text at the same moment.
-        if !db::checkpoints::is_replaced(&self.db, proposal, before).await? {
-            return Ok(None);
-        }
-        self.rooms.refresh(proposal).await;
-        self.bus.publish(Hint::Proposal { team, id: proposal });
-        Ok(Some(ComparisonSide::At(before)))
+        Ok(db::checkpoints::is_replaced(&self.db, proposal, before).await?.then_some(ComparisonSide::At(before)))
     }
 
     /// Converts a side into a reference that will mean the same text later.

@@ -15,7 +15,6 @@ use model::revision::ComparisonSide;
 use model::suggestion::{SuggestedEdit, Suggestion, SuggestionInput, SuggestionSaveResult, SuggestionState};
 use model::thread::{Anchor, Thread};
 use platform::clock::fresh_id;
-use rooms::{AnchorRange, RangeReplacement, RoomError, ServerEdit, TextChange};
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
@@ -173,15 +172,18 @@ async fn an_edit_for_a_different_edition_is_not_applied(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let id = world.suggest(proposal, "twice", "once").await;
-    let SuggestedEdit { start, end, .. } = world.suggested_edit(proposal, "twice", "once").await;
-    let range = AnchorRange { start: BASE64_STANDARD.decode(start).unwrap(), end: BASE64_STANDARD.decode(end).unwrap() };
-    // Simulates a change to the suggestion between the check and the append.
-    let change = TextChange::Replace(vec![RangeReplacement { range, original: "twice".into(), replacement: "once".into() }]);
-    let edit = ServerEdit { account: Some(world.ada.account), cause: Some(format!("suggestion {id} 2")), change };
-    assert_eq!(world.service.rooms().edit(proposal, edit).await, Err(RoomError::Outdated));
+    // The suggestion changes between the check and the append.
+    let mut blocker = world.db.begin().await.unwrap();
+    sqlx::query("update suggestions set edition = 2").execute(&mut *blocker).await.unwrap();
+    let change = async {
+        testkit::world::wait_for_blocked_queries(&world.db, 1).await;
+        blocker.commit().await.unwrap();
+    };
+    let (accepted, ()) = tokio::join!(world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }), change);
+    assert_eq!(conflict_code(accepted), "outdated");
     assert_eq!(world.text(proposal).await, TEXT);
     assert_eq!(suggestion(&world, proposal, id).await.state, SuggestionState::Open);
-    world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }).await.unwrap();
+    world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 2 }).await.unwrap();
 }
 
 #[testkit::test]

@@ -46,13 +46,7 @@ impl Service {
     }
 
     /// The proposal has all of the file already. Any token that syncs may say so, but only one that may write there adds authors.
-    pub(super) async fn acknowledge_push(
-        &self,
-        grant: Grant,
-        proposal: ProposalId,
-        file: &FileChange<'_>,
-        may_write: bool,
-    ) -> Result<Updated> {
+    pub(super) async fn acknowledge_push(&self, grant: Grant, proposal: ProposalId, file: &FileChange, may_write: bool) -> Result<Updated> {
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
         if may_write {
             require_open(context.state)?;

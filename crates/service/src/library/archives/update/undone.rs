@@ -10,7 +10,7 @@ use crate::{Result, Service};
 
 impl Service {
     /// Returns the proposal's number if the file is its version again, and nobody else has changed the proposal.
-    pub(super) async fn close_if_undone(&self, grant: Grant, proposal: ProposalId, file: &FileChange<'_>) -> Result<Option<i32>> {
+    pub(super) async fn close_if_undone(&self, grant: Grant, proposal: ProposalId, file: &FileChange) -> Result<Option<i32>> {
         let held = db::versions::find_by_number(&self.db, file.design, file.request.base.unwrap_or_default()).await?;
         let Some(held) = held.filter(|held| file.is(&held.text, &held.pictures.0)) else { return Ok(None) };
         let context = self.proposal_context(proposal).await?;

@@ -28,8 +28,7 @@ impl Handle<InvitePeople> for Service {
             return self.invite_each(change, &slug, emails, role).await;
         }
         let unsent = insert(&mut change, &slug, None, role).await?;
-        change.commit().await?;
-        Ok(vec![Invited { invitation: Some(unsent.id), email: None, link: Some(self.send_invitation(unsent).await), skipped: None }])
+        self.send_and_commit(change, vec![Ok(unsent)]).await
     }
 }
 
@@ -39,8 +38,8 @@ impl Handle<ResendInvitation> for Service {
         let grant = self.authorize_admin(caller, &slug).await?;
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
         let unsent = renew(&mut change, &slug, invitation).await?;
-        change.commit().await?;
-        Ok(self.send_invitation(unsent).await)
+        let link = self.send_invitation(&mut change, unsent).await?;
+        change.commit().await.map(|()| link)
     }
 }
 
@@ -75,7 +74,7 @@ impl Service {
                 AddressStanding { .. } => Err(skip(email, "has no open invitation")),
             });
         }
-        self.commit_and_send(change, outcomes).await
+        self.send_and_commit(change, outcomes).await
     }
 
     /// An invitation names its inviter and ends with their role, so a command needs one too.
@@ -101,24 +100,23 @@ impl Service {
                 AddressStanding { .. } => Ok(insert(&mut change, slug, Some(&email), role).await?),
             });
         }
-        self.commit_and_send(change, outcomes).await
+        self.send_and_commit(change, outcomes).await
     }
 
-    async fn commit_and_send(&self, change: Change, outcomes: Vec<Result<Unsent, Invited>>) -> Result<Vec<Invited>> {
-        change.commit().await?;
+    async fn send_and_commit(&self, mut change: Change, outcomes: Vec<Result<Unsent, Invited>>) -> Result<Vec<Invited>> {
         let mut invited = Vec::new();
         for outcome in outcomes {
             invited.push(match outcome {
                 Ok(unsent) => Invited {
                     invitation: Some(unsent.id),
                     email: unsent.email.clone(),
-                    link: Some(self.send_invitation(unsent).await),
+                    link: Some(self.send_invitation(&mut change, unsent).await?),
                     skipped: None,
                 },
                 Err(skipped) => skipped,
             });
         }
-        Ok(invited)
+        change.commit().await.map(|()| invited)
     }
 }
 

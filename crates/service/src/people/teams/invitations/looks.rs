@@ -34,9 +34,11 @@ impl Handle<InviteToLook> for Service {
         };
         let look = NewLook { team: grant.team, proposal: ProposalId(subject.proposal), by: caller.account, at: change.at };
         db::looks::upsert_invited(&mut change.tx, look, invitation, false).await?;
-        change.commit().await?;
-        let Some(unsent) = unsent else { return Ok(None) };
-        Ok(Some(self.send_invitation(unsent).await))
+        let link = match unsent {
+            Some(unsent) => Some(self.send_invitation(&mut change, unsent).await?),
+            None => None,
+        };
+        change.commit().await.map(|()| link)
     }
 }
 
