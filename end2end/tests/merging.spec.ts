@@ -31,6 +31,11 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await ann.page.goto(page(4, 'write'))
   await expect(editor(ann.page)).toContainText('Every payment is written four times.')
   await expect(editor(ann.page)).toContainText('And read once.')
+  await rita.page.goto(page(merged.number, 'read'))
+  await expect(rita.page.getByText('Every payment is written four times.')).toBeVisible()
+  await expect(rita.page.getByText('And read once.')).toBeHidden()
+  await rita.page.goto(page(merged.number, 'write'))
+  await expect(rita.page.getByRole('link', { name: 'See them in the new proposal' })).toHaveAttribute('href', page(4, 'write'))
 
   // The merged change arrives a moment later.
   await expect(async () => {

@@ -224,12 +224,13 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await ada.fill(ada.dialog.getByLabel('What was decided, and why?'), 'A trial lasts fourteen days.')
     await sam.replace('April', 'May')
     await expect(ada.dialog).toContainText('without')
+    let typed = 0
     const typeUntilMoved = async (): Promise<void> => {
-      await sam.page.keyboard.type(' or so', { delay: 60 })
-      expect(sam.page.url()).toContain('/proposals/2/write')
+      await sam.page.keyboard.type(` or ${++typed}`, { delay: 60 })
+      expect(sam.page.url()).toMatch(/\/proposals\/2\/write$/)
     }
     await Promise.all([ada.merge('Merge revision 3 without it'), expect(typeUntilMoved).toPass({ intervals: [0], timeout: 60_000 })])
-    await expect(editor(sam.page)).toContainText('We start in May')
+    await expect(editor(sam.page)).toContainText(`We start in May${Array.from({ length: typed }, (_, index) => ` or ${index + 1}`).join('')}`)
     expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
   })
 

@@ -7,6 +7,7 @@ import { architectureLoader } from "./architecture/loader.ts";
 import { Binding } from "./document/binding.ts";
 import { remoteCarets } from "./presence/carets.ts";
 import { cleanInput } from "./document/clean-text.ts";
+import { keepKeysWhileLocked } from "./document/type-ahead.ts";
 import { typeOverLines } from "./document/type-over.ts";
 import { MARGINS, textEditing } from "./document/text-editing.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person, Position } from "./bridge/contract.ts";
@@ -279,13 +280,18 @@ class Editor implements EditorHandle {
   }
 
   #updateAccess(): void {
+    keepKeysWhileLocked(this.#view, this.#isWritable);
     this.#view.dispatch({ effects: this.#access.reconfigure(this.#accessExtension()) });
   }
 
   /** The editor is read-only until the text has loaded and while the server refuses changes. */
-  #accessExtension(): Extension {
+  get #isWritable(): boolean {
     const { mode } = this.#shared;
-    const writable = this.#ready && mode !== "reading" && this.#binding.isBoundFor(mode) && !this.#shared.refused;
+    return this.#ready && mode !== "reading" && this.#binding.isBoundFor(mode) && !this.#shared.refused;
+  }
+
+  #accessExtension(): Extension {
+    const [{ mode }, writable] = [this.#shared, this.#isWritable];
     const label = "Text of the design, in Markdown";
     return [
       EditorState.readOnly.of(!writable),
@@ -301,7 +307,7 @@ class Editor implements EditorHandle {
         tabindex: "0",
       }),
       this.#ready ? [] : this.#untilReady,
-      writable ? placeholder(PLACEHOLDERS[mode]) : [],
+      writable && mode !== "reading" ? placeholder(PLACEHOLDERS[mode]) : [],
     ];
   }
 }

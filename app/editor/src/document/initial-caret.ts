@@ -5,6 +5,7 @@ import type { EditorView } from "@codemirror/view";
 import { isHeading, visibleNeighbour } from "../markdown/comments.ts";
 import { commentsIn } from "../preview/comments.ts";
 import type { EditorPlace } from "./editor-place.ts";
+import { lockedCaret, typeKeptKeys } from "./type-ahead.ts";
 
 /** In UTF-16 units. */
 const MAX_TEMPLATE_LENGTH = 1_000;
@@ -58,7 +59,8 @@ function startOfNewDesign({ state }: EditorView): number | undefined {
 function placeAtLinkedOffset(view: EditorView, place: EditorPlace): boolean {
   const offset = /^#at=(\d+)$/.exec(location.hash)?.[1];
   if (offset === undefined) return false;
-  place.putCaret(Math.min(Number(offset), view.state.doc.length), innerHeight / 2);
+  place.putCaret(lockedCaret(view) ?? Math.min(Number(offset), view.state.doc.length), innerHeight / 2);
+  typeKeptKeys(view);
   // The offset is soon out of date, so a reload or another mode must not return to it.
   history.replaceState(history.state, "", location.pathname + location.search);
   return true;

@@ -42,7 +42,6 @@ struct MergeForm {
     today: SummaryAnswer,
     sorting: Sorting,
     merge: Call<MergeProposal>,
-    /// It lives here because `TextChangedOptions` unmounts when the text is reverted, before this merge completes.
     apart: Call<MergeRevisionOnly>,
 }
 

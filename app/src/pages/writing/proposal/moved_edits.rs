@@ -36,14 +36,25 @@ pub(super) fn use_follow() -> impl Fn((i32, u32)) + Clone {
 pub(super) fn MovedEdits() -> impl IntoView {
     let (ctx, merging, follow) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, use_follow());
     let (design, moved) = (ctx.page.with_untracked(|page| page.design_number), Memo::new(move |_| ctx.page.with(|page| page.moved_edits)));
-    let on_move = move |moved: Option<(i32, u32)>| {
-        // The recovery panel first takes along any keys that the server refused.
-        let is_saved = ctx.save_state.read_untracked().as_ref().is_none_or(|saving| saving.pending == 0);
-        if let Some(moved) = moved.filter(|_| is_saved && !merging.get_untracked() && ctx.view.get_untracked() == PageView::Edit) {
-            follow(moved);
+    let is_due = RwSignal::new(false);
+    let on_move = move |has_moved: bool| is_due.set(has_moved && !merging.get_untracked() && ctx.view.get_untracked() == PageView::Edit);
+    Effect::watch(move || moved.get(), move |moved, _, _| on_move(moved.is_some()), false);
+    Effect::new(move || {
+        // The recovery panel first takes along any keys that the server refused, and then follows by itself.
+        if is_due.get()
+            && ctx.save_state.with(|saving| saving.as_ref().is_some_and(|saving| saving.pending == 0))
+            && let Some(moved) = moved.get_untracked()
+        {
+            is_due.set(false);
+            untrack(|| follow(moved));
         }
+    });
+    // Only the editor still shows the edits that the merge left out.
+    let rest = move || ctx.page.with(|page| page.rest).filter(|_| moved.get().is_none() && ctx.view.get() == PageView::Edit);
+    let left = move |number| {
+        let link = links::proposal(&ctx.team.get_value(), design, number, "write");
+        view! { <Notice>"This view includes later edits, which were not merged. " <a href=link>"See them in the new proposal"</a></Notice> }
     };
-    Effect::watch(move || moved.get(), move |moved, _, _| on_move(*moved), false);
     let arrived = move |LeftOut { by, revision, version }| {
         let (words, record) = (
             format!("{} merged revision {revision}. Your later edits are here, in a new proposal. ", by.name),
@@ -53,6 +64,7 @@ pub(super) fn MovedEdits() -> impl IntoView {
     };
     view! {
         {move || moved.get().map(|moved| view! { <Notice>"Your later edits were not merged. " <a href=link_to(&ctx, moved)>"Continue them in the new proposal"</a></Notice> })}
+        {move || rest().map(left)}
         {move || ctx.page.with(|page| page.left_out.clone()).map(arrived)}
     }
     .into_any()
