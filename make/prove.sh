@@ -113,6 +113,7 @@ prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checko
 prove yjs random QUORUM_CASES 100000 server rooms::differential::
 prove properties properties "$RANDOM"
 prove sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
+prove writes rust ONLY= SUITE="make prove ONLY=writes" -- --test server
 prove suggestions env SESSIONS="$((1500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions
 prove as-typed as_typed
 prove fuzz bash make/fuzz.sh "$((60 * times))"

@@ -59,6 +59,8 @@ pub struct ServerOptions {
     pub pictures: PictureStorage,
     /// The key and the client of connections. By default there is no key.
     pub integrations: Integrations,
+    /// After how long a commit makes the process degraded.
+    pub slow_commit: Option<std::time::Duration>,
 }
 
 /// A full server. Stops when the last clone is dropped.
@@ -106,7 +108,7 @@ impl Server {
             tasks: TaskTracker::new(),
         };
         // A busy machine must not count as a slow database. Tests of slow commits set their own limit.
-        let limits = Limits { slow_commit: std::time::Duration::from_mins(1), ..Limits::default() };
+        let limits = Limits { slow_commit: setup.slow_commit.unwrap_or(std::time::Duration::from_mins(1)), ..Limits::default() };
         let service = Service::with_limits(db.clone(), clock(clock_offset.clone()), people, limits, Bus::default())
             .with_pictures(setup.pictures)
             .with_integrations(setup.integrations);

@@ -1,8 +1,9 @@
 //! The permission matrix: every kind of caller at every endpoint. `table.rs` says who may do what, and each kind of endpoint has a file of
 //! rows. A route, `/rpc` address, REST operation or socket message without a row fails the tests.
 //!
-//! These tests check only whether access is granted. The service tests check what happens afterwards.
+//! These tests check whether access is granted, and that a request commits once (`commits.rs`). The service tests check what it does.
 
+mod commits;
 mod continue_as;
 mod coverage;
 mod data;

@@ -19,7 +19,7 @@ mod nodes;
 mod online;
 mod outage;
 mod postgres;
-mod process;
+pub mod process;
 mod regressions;
 mod relay;
 mod restored;

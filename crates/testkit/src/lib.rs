@@ -8,6 +8,8 @@ pub mod random;
 pub mod whole_designs;
 
 #[cfg(feature = "database")]
+pub mod commits;
+#[cfg(feature = "database")]
 pub mod database;
 #[cfg(feature = "database")]
 pub mod outlet;

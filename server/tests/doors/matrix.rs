@@ -4,8 +4,10 @@ use model::error::AppError;
 use model::token::Scope;
 use reqwest::Method;
 use serde_json::Value;
+use testkit::commits::Commits;
 
 use crate::common::{Browser, TestResponse};
+use crate::doors::commits::check_commits;
 use crate::doors::fixture::Fixture;
 use crate::doors::ids::FixtureIds;
 use crate::doors::table::{Access, Actor, Requirement};
@@ -151,9 +153,9 @@ impl Column {
     }
 }
 
-/// Runs every row as every caller, and fails with a list of the cells that differ from the table.
+/// Runs every row as every caller, and fails with a list of the cells that differ from the table or commit more than once.
 pub async fn check(fixture: &Fixture, rows: Vec<Row>, columns: &[Column]) {
-    let mut wrong = Vec::new();
+    let (mut wrong, mut commits) = (Vec::new(), Commits::watch(&fixture.server.db).await);
     // Copying the tables takes longer than most requests, so a copy is used again until a request is granted.
     let mut unchanged = None;
     for row in &rows {
@@ -171,12 +173,15 @@ pub async fn check(fixture: &Fixture, rows: Vec<Row>, columns: &[Column]) {
         }
         for column in granted {
             unchanged = None;
+            commits.take().await;
             wrong.extend(check_granted(fixture, row, column).await);
+            wrong.extend(check_commits(&row.endpoint, &commits.take().await));
             if row.endpoint.starts_with("/rpc/teams/") {
                 fixture.restore().await;
             }
         }
     }
+    commits.stop().await;
     assert!(wrong.is_empty(), "{} cells are not as the table says:\n{}", wrong.len(), wrong.join("\n"));
 }
 

@@ -5,9 +5,10 @@ use model::rule::TeamRules;
 use model::token::Scope;
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::commits::Commits;
 
 use crate::common::{Person, TestResponse};
-use crate::signing_in::provider::{Company, Provider, token_status};
+use crate::signing_in::provider::{Company, Provider, claims, token_status};
 
 pub async fn add_rule(by: &Person, provider: &str, [value, role, group]: [&str; 3]) -> TestResponse {
     let fields = [("rule[provider]", provider), ("rule[value]", value), ("rule[role]", role), ("rule[group]", group)];
@@ -131,4 +132,21 @@ async fn a_rule_that_misses_says_so_and_names_nothing_but_its_own_group(db: PgPo
     assert_eq!(misses().await, [r#"ENG Some("eng")"#, "audit None"]);
     add_rule(&company.olive, "acme", ["eng", "viewer", ""]).await.assert_ok();
     assert_eq!(misses().await, ["ENG None", "audit None"]);
+}
+
+#[testkit::test(own_database)]
+async fn the_next_sign_in_completes_one_that_was_cut_off_at_any_commit(db: PgPool) {
+    let (mut commits, company) = (Commits::watch(&db).await, with_rules(db).await);
+    for nth in 1.. {
+        let (name, browser, groups) = (format!("person{nth}"), company.server.browser(), json!({ "groups": ["engineers"] }));
+        let back = company.acme.approve(&company.acme.begin(&browser, "").await, &claims(&name, groups.clone()));
+        commits.fail_from(nth).await;
+        browser.get(&back).await;
+        let was_cut_off = commits.take().await.len() + 1 == usize::try_from(nth).unwrap();
+        let roles: Vec<Role> = company.enter(&name, groups).await.1.teams.iter().map(|team| team.role).collect();
+        assert_eq!(roles, [Role::Editor], "after commit {nth}");
+        if !was_cut_off {
+            break;
+        }
+    }
 }

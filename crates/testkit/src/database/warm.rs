@@ -8,6 +8,7 @@ use sqlx::{AssertSqlSafe, PgConnection, PgPool};
 use tokio::time::{self, Instant};
 
 use super::{CONNECTIONS, Database, SHARED, execute, pool_options};
+use crate::commits;
 use crate::run::{Test, runtime};
 
 /// More than the product has statements.
@@ -141,6 +142,8 @@ async fn prepare_emptying(cleaner: &mut PgConnection) -> sqlx::Result<[String; 2
     // New statistics would discard the plans.
     let no_vacuum: Vec<_> = tables.iter().map(|table| format!("alter table {table} set (autovacuum_enabled = off);")).collect();
     execute(cleaner, &no_vacuum.concat()).await?;
+    // A table's first trigger changes the catalogue for good, so that must happen before the fingerprint is taken.
+    execute(cleaner, &[commits::INSTALL, commits::REMOVE].concat()).await?;
     execute(cleaner, "set session_replication_role = replica; set jit = off; set idle_session_timeout = 0").await?;
     Ok([delete_all(&tables), restore_seeds(cleaner, &tables).await?])
 }

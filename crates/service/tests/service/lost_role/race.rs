@@ -2,6 +2,7 @@
 
 use model::error::{AppError, Result};
 use sqlx::PgExecutor;
+use testkit::commits::Commits;
 use testkit::world::{World, wait_for_blocked_queries};
 
 #[derive(Clone, Copy, Debug)]
@@ -10,7 +11,7 @@ pub enum Loss {
     Removed,
 }
 
-/// Asserts that the request is refused and stores nothing after each loss, and that it succeeds when Di keeps her role.
+/// Asserts that the request is refused and stores nothing after each loss, and that it succeeds with one commit when Di keeps her role.
 pub async fn race(world: &World, losses: &[Loss], request: impl AsyncFn() -> Result<()>) {
     let di = world.di.account.0;
     for &loss in losses {
@@ -42,7 +43,11 @@ pub async fn race(world: &World, losses: &[Loss], request: impl AsyncFn() -> Res
                        on conflict (team, account) do update set role = 'admin'";
         sqlx::query(restore).bind(world.team.0).bind(di).execute(&world.db).await.unwrap();
     }
+    let mut commits = Commits::watch(&world.db).await;
     request().await.unwrap();
+    let written = commits.take().await;
+    commits.stop().await;
+    assert!(written.len() <= 1, "a write must be one commit: {written:#?}");
 }
 
 /// The rows of every table, apart from the rate limits, which count refused requests too.
