@@ -24,6 +24,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await saved(ann.page)
   // Once the typing rests, Merge moves from the bar into its menu.
   await expect(bar(ann.page).getByRole('button', { name: 'Send revision 2' })).toBeVisible()
+  await rita.page.goto(page(merged.number, 'read'))
+  await hydrated(rita.page)
+  await expect(rita.page.getByText('And read once.')).toBeVisible()
   await act(ann.page, 'Merge')
   await confirmMerge(ann.page, 'Merge revision 1 without it')
   await expect(ann.page.getByText('Later changes moved to a new proposal.')).toBeVisible()
@@ -31,10 +34,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await ann.page.goto(page(4, 'write'))
   await expect(editor(ann.page)).toContainText('Every payment is written four times.')
   await expect(editor(ann.page)).toContainText('And read once.')
-  await rita.page.goto(page(merged.number, 'read'))
-  await expect(rita.page.getByText('Every payment is written four times.')).toBeVisible()
+  // Rita's page was open during the merge.
   await expect(rita.page.getByText('And read once.')).toBeHidden()
-  await rita.page.goto(page(merged.number, 'write'))
+  await expect(rita.page.getByText('Every payment is written four times.')).toBeVisible()
   await expect(rita.page.getByRole('link', { name: 'See them in the new proposal' })).toHaveAttribute('href', page(4, 'write'))
 
   // The merged change arrives a moment later.

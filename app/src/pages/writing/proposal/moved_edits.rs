@@ -49,11 +49,14 @@ pub(super) fn MovedEdits() -> impl IntoView {
             untrack(|| follow(moved));
         }
     });
-    // Only the editor still shows the edits that the merge left out.
-    let rest = move || ctx.page.with(|page| page.rest).filter(|_| moved.get().is_none() && ctx.view.get() == PageView::Edit);
+    let rest = move || ctx.page.with(|page| page.rest).filter(|_| moved.get().is_none());
     let left = move |number| {
         let link = links::proposal(&ctx.team.get_value(), design, number, "write");
-        view! { <Notice>"This view includes later edits, which were not merged. " <a href=link>"See them in the new proposal"</a></Notice> }
+        let words = match ctx.view.get() {
+            PageView::Edit => "This view includes later edits, which were not merged. ",
+            _ => "Later edits were not merged, and moved with their comments. ",
+        };
+        view! { <Notice>{words} <a href=link>"See them in the new proposal"</a></Notice> }
     };
     let arrived = move |LeftOut { by, revision, version }| {
         let (words, record) = (

@@ -23,8 +23,13 @@ pub(crate) fn ReadView() -> impl IntoView {
     let reading = Memo::new(move |before: Option<&Reading>| {
         ctx.view.get().reading().or(before.copied()).unwrap_or(Reading::plain(ComparisonSide::Live))
     });
+    let has_rest = Memo::new(move |_| ctx.page.with(|page| page.rest.is_some()));
     let show = move || {
         let reading = reading.get();
+        if matches!(reading.to, ComparisonSide::Live | ComparisonSide::Suggested) {
+            // After a merge without the later edits, the text on the screen is not the final text.
+            has_rest.with(|_| ());
+        }
         async move { load(&ctx, reading).await }
     };
     view! { <AsyncView show/> }.into_any()

@@ -33,6 +33,7 @@ impl Handle<GetTimeline> for Service {
         if first {
             entries.insert(0, self.current_entry(proposal, &origin, entries.first()).await?);
         }
+        self.mark_left_out(proposal, &mut entries).await?;
         let below = match (&next, rows.last()) {
             // The last entries are compared with a text on the next page.
             (Some(_), Some(last)) => {
@@ -54,6 +55,26 @@ impl Service {
         Ok(rows.iter().map(|row| entry(row, origin, &people)).collect())
     }
 
+    /// Rewords the sessions that went on after a revision that was merged without their last edits.
+    async fn mark_left_out(&self, proposal: ProposalId, entries: &mut [TimelineEntry]) -> Result<()> {
+        if db::proposals::find_rest_number(&self.db, proposal).await?.is_none() {
+            return Ok(());
+        }
+        let (merged, head) = (db::revisions::find_latest(&self.db, proposal).await?, db::log::find_head(&self.db, proposal).await?);
+        let (merged, head) = merged.zip(head).ok_or_else(|| Error::not_found("proposal"))?;
+        for entry in entries.iter_mut().filter(|entry| !entry.who.is_empty()) {
+            let seq = match (entry.kind, entry.text) {
+                (TimelineKind::Now, _) => head.seq,
+                (TimelineKind::Wrote, Some(ComparisonSide::At(seq))) => seq,
+                _ => continue,
+            };
+            if seq > merged.seq {
+                (entry.what, entry.text) = ("wrote this, with edits that the merge left out".into(), Some(ComparisonSide::At(seq)));
+            }
+        }
+        Ok(())
+    }
+
     /// Returns the entry for the current text, with everyone who has edited it since the newest checkpoint.
     async fn current_entry(&self, proposal: ProposalId, origin: &ProposalOrigin, newest: Option<&TimelineEntry>) -> Result<TimelineEntry> {
         let checkpoint = db::checkpoints::find_session(&self.db, proposal, None).await?;
@@ -63,21 +84,13 @@ impl Service {
         let accounts = writing.as_ref().map(|writing| writing.people.clone()).unwrap_or_default();
         let people = db::accounts::load_people(&self.db, &accounts).await?;
         let at = newest.map_or(origin.made, |newest| newest.at);
-        let (what, text) = if accounts.is_empty() {
-            ("Latest", ComparisonSide::Live)
-        } else if db::proposals::find_rest_number(&self.db, proposal).await?.is_some() {
-            let head = db::log::find_head(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-            ("made edits that the merge left out", ComparisonSide::At(head.seq))
-        } else {
-            ("made the latest edits", ComparisonSide::Live)
-        };
         Ok(TimelineEntry {
             kind: TimelineKind::Now,
             who: sorted_people(&accounts, &people),
-            what: what.into(),
+            what: if accounts.is_empty() { "Latest" } else { "made the latest edits" }.into(),
             began: writing.as_ref().map(|writing| writing.began),
             at: writing.map_or(at, |writing| writing.latest.max(at)),
-            text: Some(text),
+            text: Some(ComparisonSide::Live),
             before: None,
         })
     }

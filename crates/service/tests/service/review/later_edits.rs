@@ -124,7 +124,10 @@ async fn neither_a_refused_merge_nor_a_merge_touches_the_live_text(db: PgPool) {
     let restores = sqlx::query_scalar::<_, i64>("select count(*) from history where verb = 'put_back'").fetch_one(&world.db);
     assert_eq!((restores.await.unwrap(), authors(world, rest.id).await), (0, vec![world.cy.account]));
     let newest = world.service.call(&world.vi, api::timelines::GetTimeline { proposal, after: None }).await.unwrap().items.remove(0);
-    assert_eq!((newest.what.as_str(), newest.text), ("made edits that the merge left out", Some(model::revision::ComparisonSide::At(seq))));
+    assert_eq!(
+        (newest.what.as_str(), newest.text),
+        ("wrote this, with edits that the merge left out", Some(model::revision::ComparisonSide::At(seq)))
+    );
     // The merged proposal reads as its revision, also in a process that opens it later.
     let restarted = world.at(world.service.clock().now());
     assert_eq!([world.text(proposal).await, restarted.text(proposal).await, world.text(rest.id).await], [TEXT, TEXT, &later]);

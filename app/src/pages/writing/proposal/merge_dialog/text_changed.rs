@@ -47,10 +47,13 @@ pub(super) fn TextChangedOptions(
                 <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
                     "Restore revision " {newest}
                 </button>
-                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_go_back() title="Later changes move to a new proposal">
+                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_go_back()>
                     "Merge revision " {newest} " without it"
                 </button>
             </div>
+            <Show when=can_go_back>
+                <p class="small">"If you merge now, the later changes and the comments on them move to a new proposal."</p>
+            </Show>
             <CallError of=revert.value()/>
         </section>
     }
