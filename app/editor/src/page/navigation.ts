@@ -22,6 +22,7 @@ export function announceNavigation(): void {
     if (proposal !== undefined && proposal === shownProposal()) [path, title] = [location.pathname, pageTitle()];
     if (location.pathname !== path) {
       if (document.activeElement?.matches("body, .tabs")) focusPage(isByTab ? tab : null);
+      else if (document.activeElement?.matches("main a:not(.tabs *)")) focusPageAfter(document.activeElement);
       // The tabs of a page may share its title.
       const text = pageTitle() !== title ? document.title : tab?.pathname === location.pathname ? tab.textContent : "";
       // The new page has not rendered yet.
@@ -40,6 +41,16 @@ export function announceNavigation(): void {
   new MutationObserver(scheduleCheck).observe(document.head, { childList: true, subtree: true });
   new MutationObserver(scheduleCheck).observe(document.body, { subtree: true, attributeFilter: ["aria-current"] });
   scheduleCheck();
+}
+
+/** The new title can come before the old page leaves, and that page then takes the focus away with its link. */
+function focusPageAfter(link: Element): void {
+  const observer = new MutationObserver(() => {
+    if (document.activeElement === link) return;
+    observer.disconnect();
+    if (!link.isConnected && document.activeElement === document.body) focusPage(null);
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
 }
 
 /** The id of the proposal on the screen. Its address does not tell, because a first proposal has its design's. */
