@@ -20,6 +20,18 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 use tokio_util::sync::CancellationToken;
 
+/// Returns a world whose first poll of the change feed is over, because that poll tells every page to fetch everything.
+async fn started_world(db: PgPool) -> World {
+    let created = Instant::now();
+    let world = World::new(db).await;
+    let mut hints = world.service.bus().subscribe();
+    if !world.service.bus().hints_since(created).contains(&Hint::All) {
+        let first_poll = async { while hints.recv().await.unwrap() != Hint::All {} };
+        tokio::time::timeout(Duration::from_secs(20), first_poll).await.expect("the first poll");
+    }
+    world
+}
+
 /// A page's socket, and the caller that the server sees for it.
 struct Page {
     socket: WebSocketStream<MaybeTlsStream<TcpStream>>,
@@ -96,7 +108,7 @@ impl Page {
 
 #[testkit::test]
 async fn a_page_receives_hints_only_for_its_own_teams_and_account(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let mut page = Page::open(&world, &world.vi).await;
     let id = ProposalId(fresh_id());
     let elsewhere = TeamId(fresh_id());
@@ -119,7 +131,7 @@ async fn a_page_receives_hints_only_for_its_own_teams_and_account(db: PgPool) {
 
 #[testkit::test]
 async fn a_page_receives_the_hints_published_while_it_was_loading(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let (theirs, mine) = (Hint::Inbox { account: world.bo.account }, Hint::Threads { team: world.team, id: ProposalId(fresh_id()) });
     let asked = Instant::now();
     for hint in [&theirs, &mine, &mine] {
@@ -133,7 +145,7 @@ async fn a_page_receives_the_hints_published_while_it_was_loading(db: PgPool) {
 
 #[testkit::test]
 async fn a_page_receives_no_hints_for_a_team_after_leaving_it(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let mut page = Page::open(&world, &world.vi).await;
     sqlx::query("delete from members where account = $1").bind(world.vi.account.0).execute(&world.db).await.unwrap();
     world.service.bus().publish(Hint::Access { account: world.vi.account });
@@ -145,7 +157,7 @@ async fn a_page_receives_no_hints_for_a_team_after_leaving_it(db: PgPool) {
 
 #[testkit::test]
 async fn a_socket_closes_when_its_caller_is_signed_out(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let mut page = Page::open(&world, &world.vi).await;
     *page.caller.lock().unwrap() = Err(AppError::SignedOut);
     world.service.bus().publish(Hint::Access { account: world.vi.account });
@@ -154,7 +166,7 @@ async fn a_socket_closes_when_its_caller_is_signed_out(db: PgPool) {
 
 #[testkit::test]
 async fn a_socket_closes_when_the_server_stops_or_the_page_sends_a_message(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let mut page = Page::open(&world, &world.vi).await;
     page.stop.cancel();
     assert_eq!(page.close_code().await, 1012);
@@ -165,7 +177,7 @@ async fn a_socket_closes_when_the_server_stops_or_the_page_sends_a_message(db: P
 
 #[testkit::test]
 async fn a_page_that_missed_hints_is_told_to_fetch_everything(db: PgPool) {
-    let world = World::new(db).await;
+    let world = started_world(db).await;
     let mut page = Page::open(&world, &world.vi).await;
     // More hints than the bus buffers for a slow page, without letting the socket's task run in between.
     (0..3_000).for_each(|_| world.service.bus().publish(Hint::Designs { team: world.team }));
