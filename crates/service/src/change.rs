@@ -1,7 +1,8 @@
 //! The one way to write: a use case begins a [`Change`], applies its rule, and commits.
 //!
 //! Beginning takes the locks and reads the caller's role and the state again (`begin`). Committing writes the history, the jobs and the
-//! audit log, and then updates rooms, sockets and open pages, and starts sending the e-mails. A change that is dropped is rolled back, and nobody hears of it.
+//! audit log. It then updates rooms, sockets and open pages, and starts sending the e-mails. A dropped change is rolled back without any
+//! of these effects.
 //!
 //! A use case that edits a live text hands its rows to the room with the edit, and one change commits both (`edit`). Typing needs no change,
 //! because the log checks role and state as it appends. Bookkeeping such as rate limits needs no role, and no [`Writer`].

@@ -110,7 +110,7 @@ impl Service {
         self.merge_edit(grant, proposal, edit).await
     }
 
-    /// Makes an edit that [`merging`] has begun. Conflicts: `text-conflict`.
+    /// Applies an edit that [`merging`] has returned. Conflicts: `text-conflict`.
     pub(crate) async fn merge_edit(&self, grant: Grant, proposal: ProposalId, edit: TextEdit) -> Result<()> {
         match self.edit_text(grant, proposal, edit).await {
             Err(RoomError::Outdated) => Err(text_conflict()),

@@ -54,7 +54,7 @@ impl LaterEdits {
         let title = db::proposals::find_info(&mut *change.tx, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?.title;
         let is_renamed = context.version == 0 && context.title != newest.title;
         if is_renamed {
-            // The history does not hear of a title that only followed the heading.
+            // The history records no rename for a title that only followed the heading.
             if db::designs::find_title(&mut *change.tx, proposal).await?.is_some_and(|row| !row.follows) {
                 change.record(context.design, &Event::Renamed { from: context.title.clone(), to: newest.title.clone() });
             }
