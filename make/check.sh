@@ -22,8 +22,8 @@ for crate in sqlx yrs argon2 axum tokio image object_store utoipa; do
     ! grep -q "^$crate v" <<<"$tree" || fail "$crate is in the browser's half: see 'cargo tree -p app --features hydrate -i $crate'"
 done
 # CodeMirror's own `view.focus()` never scrolls.
-! git --no-pager grep --untracked -nP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= |\.showModal\(' -- app/editor/src ':!app/editor/src/viewport' ||
-    fail "All scrolling and focusing goes through app/editor/src/viewport."
+! git --no-pager grep --untracked -nP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= |\.showModal\(' -- app/editor/src ':!app/editor/src/base/viewport' ||
+    fail "All scrolling and focusing goes through app/editor/src/base/viewport."
 # Only a release's WebAssembly lacks debug formatting (make/site/wasm.mjs), so the browser tests would miss this mistake.
 ! git --no-pager grep --untracked -nE ':#?\?\}' -- app/src || fail "In a release, {:?} prints nothing in the browser. Use the values themselves."
 # Highlights repeat the tokens' colours, for speed.

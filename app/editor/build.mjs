@@ -72,7 +72,7 @@ const architectureWorker = async () => (await readdir(out)).find((file) => /^arc
 async function buildModules() {
   const options = {
     ...shared,
-    entryPoints: [join(here, "src/frame.ts")],
+    entryPoints: [join(here, "src/entries/frame.ts")],
     outdir: out,
     format: "esm",
     splitting: true,
@@ -93,7 +93,7 @@ async function buildModules() {
  * entry file, which would cost an extra round trip before anything runs.
  */
 async function inlineEntry(metafile) {
-  const [empty, { entryPoint, imports }] = Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint?.endsWith("src/frame.ts"));
+  const [empty, { entryPoint, imports }] = Object.entries(metafile.outputs).find(([, { entryPoint }]) => entryPoint?.endsWith("src/entries/frame.ts"));
   if (imports.length !== 1) throw new Error(`${empty} imports ${imports.length} files and not one`);
   const chunk = basename(imports[0].path, ".js");
   const renameChunk = (text) => text.replaceAll(chunk, chunk.replace("chunk", "frame"));
@@ -130,7 +130,7 @@ async function listChunks({ outputs }, entry, list) {
     wanted.add(file);
     for (const { path, kind } of outputs[file].imports) if (kind === "import-statement") add(path);
   };
-  add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith("src/frame.ts")));
+  add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith("src/entries/frame.ts")));
   add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith(entry)));
   await writeFile(join(out, list), JSON.stringify([...wanted].map((file) => basename(file))));
   return [...wanted];
@@ -144,5 +144,5 @@ async function addEagerCompileHint(file) {
 await mkdir(out, { recursive: true });
 const metafile = await buildModules();
 assertSingle(metafile);
-const preloaded = [await listChunks(metafile, "src/editor.ts", "editor.json"), await listChunks(metafile, "src/reader/index.ts", "reader.json")];
+const preloaded = [await listChunks(metafile, "src/editor/editor.ts", "editor.json"), await listChunks(metafile, "src/reader/index.ts", "reader.json")];
 if (!dev) await Promise.all([...new Set(preloaded.flat())].map(addEagerCompileHint));

@@ -95,8 +95,8 @@ const script = part('the editor (TypeScript)', [...architecture, ...files('app/e
   return files(pkg).filter((file) => !before.has(file) && !/\.(br|map)$/.test(file))
 })
 // With an opaque origin the sandboxed page cannot load modules, so its one classic script contains all of Mermaid.
-const frame = 'app/editor/src/mermaid-frame'
-const diagrams = part('the frame that draws diagrams', [`${frame}.ts`, `${frame}.html`, ...files(frame), 'app/editor/src/render/shapes.ts', 'app/editor/package-lock.json'], () => {
+const frame = 'app/editor/src/entries/mermaid-frame'
+const diagrams = part('the frame that draws diagrams', [`${frame}.ts`, `${frame}.html`, ...files('app/editor/src/embeds/diagrams'), 'app/editor/package-lock.json'], () => {
   const [code] = bundle(`${frame}.ts`, 'mermaid-frame', '--format=iife', '--target=es2022', '--legal-comments=none')
   fs.writeFileSync(`${pkg}/mermaid-frame.html`, fs.readFileSync(`${frame}.html`, 'utf8').replace('{{script}}', path.basename(code)))
   return [code, `${pkg}/mermaid-frame.html`]

@@ -3,8 +3,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { digest, run } from '../lib.mjs'
 
-const worker = 'app/editor/src/worker/service-worker.ts'
-const template = 'app/editor/src/offline/offline.html'
+const worker = 'app/editor/src/entries/worker/service-worker.ts'
+const template = 'app/editor/src/features/offline/offline.html'
 // Diagram and formula code is several times the size of everything else, so it is cached on first use.
 const cachedOnUse = /^(mermaid-frame|maths-|KaTeX)/
 

@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as Y from "yjs";
 
-import { backoff } from "../src/net/backoff.ts";
-import { cleanText } from "../src/document/clean-text.ts";
-import { closeActionFor } from "../src/net/close-codes.ts";
-import { breakLine, continueMarkup } from "../src/markdown/commands.ts";
-import { markdownLanguage } from "../src/markdown/language.ts";
-import { listPeople, type Presence } from "../src/presence/people.ts";
-import * as protocol from "../src/document/protocol.ts";
-import { decodePosition, encodePosition } from "../src/document/relative-position.ts";
-import { formatAgo, formatShort } from "../src/page/relative-time.ts";
+import { backoff } from "../src/base/net/backoff.ts";
+import { cleanText } from "../src/editor/basics/clean-text.ts";
+import { closeActionFor } from "../src/base/net/close-codes.ts";
+import { breakLine, continueMarkup } from "../src/markdown/formatting/commands.ts";
+import { markdownLanguage } from "../src/markdown/syntax/language.ts";
+import { listPeople, type Presence } from "../src/sync/presence/people.ts";
+import * as protocol from "../src/sync/connection/protocol.ts";
+import { decodePosition, encodePosition } from "../src/sync/positions/relative-position.ts";
+import { formatAgo, formatShort } from "../src/base/dom/relative-time.ts";
 import "./support/stopped-clock.ts";
 
 function run(command: typeof breakLine, doc: string, from: number, to = from): string {

@@ -1,7 +1,7 @@
 /** Tracks the heading that the user is reading. */
-import type { Emit } from "../bridge/contract.ts";
-import { firstIndex } from "./bisect.ts";
-import { foldOver } from "./geometry.ts";
+import type { Emit } from "../base/contract/contract.ts";
+import { firstIndex } from "./text/bisect.ts";
+import { foldOver } from "./text/geometry.ts";
 
 /** In px from the window's top, just above where a link scrolls a heading to (`scroll-margin` in style/prose.css). */
 const READING_TOP = 72;

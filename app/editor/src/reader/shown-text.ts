@@ -1,12 +1,12 @@
 /** Converts between source offsets and heights in the window, for the rendered text. */
-import type { ShownText } from "../viewport/place-keeper.ts";
-import { expandAncestors, expandRange } from "../ui/dom.ts";
-import { revealSideways } from "../viewport/scroll.ts";
-import { firstIndex } from "./bisect.ts";
-import { foldOver, startOf, topOfRange } from "./geometry.ts";
-import type { ThreadHighlights } from "./marks.ts";
-import { isExact, runOf } from "./runs.ts";
-import { REMOVED, type TextSource } from "./text-source.ts";
+import type { ShownText } from "../base/viewport/place/place-keeper.ts";
+import { expandAncestors, expandRange } from "../base/dom/dom.ts";
+import { revealSideways } from "../base/viewport/scroll.ts";
+import { firstIndex } from "./text/bisect.ts";
+import { foldOver, startOf, topOfRange } from "./text/geometry.ts";
+import type { ThreadHighlights } from "./threads/marks.ts";
+import { isExact, runOf } from "./text/runs.ts";
+import { REMOVED, type TextSource } from "./text/text-source.ts";
 
 export class RenderedText implements ShownText {
   constructor(

@@ -1,9 +1,9 @@
 /** Small archives for the tests of the import. */
 import { BlobReader, BlobWriter, ZipWriter, type ZipWriterAddDataOptions } from "@zip.js/zip.js/lib/zip-core-custom.js";
 
-import { blobEntry, type Entry } from "../../src/archive/read/archive.ts";
-import { type PlannedRow, type Row, skippedRow, toRow } from "../../src/archive/rows.ts";
-import type { Work } from "../../src/archive/work.ts";
+import { blobEntry, type Entry } from "../../src/features/import/read/archive.ts";
+import { type PlannedRow, type Row, skippedRow, toRow } from "../../src/features/import/rows.ts";
+import type { Work } from "../../src/features/import/work.ts";
 
 /** Returns work that nobody watches or stops. */
 export function quietWork(): Work {

@@ -1,9 +1,9 @@
 /** Converts small documents for the tests of the import. */
 import mammoth from "mammoth";
 
-import { convertDocuments } from "../../src/archive/convert/convert.ts";
-import type { Entry } from "../../src/archive/read/archive.ts";
-import { Allowance } from "../../src/archive/read/limits.ts";
+import { convertDocuments } from "../../src/features/import/convert/convert.ts";
+import type { Entry } from "../../src/features/import/read/archive.ts";
+import { Allowance } from "../../src/features/import/read/limits.ts";
 import { entriesOf, quietWork } from "./archive-fixture.ts";
 
 // In Node, mammoth has another name for its input.

@@ -2,10 +2,10 @@
 import { insertNewline } from "@codemirror/commands";
 import { EditorSelection, EditorState, type Extension, findClusterBreak, type StateCommand } from "@codemirror/state";
 
-import { markdownLanguage } from "../../src/markdown/language.ts";
-import { tableKeys } from "../../src/table/keys.ts";
-import { rowOvertype } from "../../src/table/overtype.ts";
-import { gridPreview } from "../../src/table/preview.ts";
+import { markdownLanguage } from "../../src/markdown/syntax/language.ts";
+import { tableKeys } from "../../src/editor/table/keys.ts";
+import { rowOvertype } from "../../src/editor/table/overtype.ts";
+import { gridPreview } from "../../src/editor/table/preview.ts";
 import "./stopped-clock.ts";
 
 const language = markdownLanguage();

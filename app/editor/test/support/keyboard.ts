@@ -3,13 +3,13 @@ import { defaultKeymap } from "@codemirror/commands";
 import { EditorState, type Transaction, type TransactionSpec } from "@codemirror/state";
 import { type EditorView, keymap } from "@codemirror/view";
 
-import { markdownKeys } from "../../src/markdown/commands.ts";
-import { emojiNames } from "../../src/markdown/emoji-names.ts";
-import { markdownLanguage } from "../../src/markdown/language.ts";
-import { plugins } from "../../src/plugins/index.ts";
-import { setFocused } from "../../src/preview/focus.ts";
-import { lookups, setLookups } from "../../src/preview/lookups.ts";
-import { PreviewSwitch } from "../../src/preview/preview.ts";
+import { markdownKeys } from "../../src/markdown/formatting/commands.ts";
+import { emojiNames } from "../../src/markdown/elements/emoji-names.ts";
+import { markdownLanguage } from "../../src/markdown/syntax/language.ts";
+import { plugins } from "../../src/editor/setup/plugins/index.ts";
+import { setFocused } from "../../src/editor/basics/focus.ts";
+import { lookups, setLookups } from "../../src/editor/preview/lookups.ts";
+import { PreviewSwitch } from "../../src/editor/setup/preview.ts";
 import "./stopped-clock.ts";
 
 // The toolbar asks whether there is a finger.

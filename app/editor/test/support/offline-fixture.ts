@@ -2,8 +2,8 @@
 import "fake-indexeddb/auto";
 import * as Y from "yjs";
 
-import type { CopyLabel } from "../../src/bridge/contract.ts";
-import { OfflineCopy } from "../../src/offline/copy.ts";
+import type { CopyLabel } from "../../src/base/contract/contract.ts";
+import { OfflineCopy } from "../../src/sync/offline/copy.ts";
 
 let accounts = 0;
 export const newAccount = () => `account-${++accounts}`;

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import type { EditorState, StateCommand, Transaction } from "@codemirror/state";
 import * as Y from "yjs";
 
-import { chooseStep } from "../../src/document/undo.ts";
-import { isRepair, undoSteps } from "../../src/document/undo-steps.ts";
-import { colleagueCarets } from "../../src/presence/carets.ts";
-import { enterCell } from "../../src/table/caret.ts";
-import { rowNumbers } from "../../src/table/columns.ts";
-import { type CellPosition, type Grid, gridAt, RULE } from "../../src/table/grid.ts";
-import { Reconciler } from "../../src/table/together/reconcile.ts";
-import type { Versions } from "../../src/table/together/revived.ts";
+import { chooseStep } from "../../src/sync/undo/undo.ts";
+import { isRepair, undoSteps } from "../../src/sync/undo/undo-steps.ts";
+import { colleagueCarets } from "../../src/sync/presence/carets.ts";
+import { enterCell } from "../../src/editor/table/caret.ts";
+import { rowNumbers } from "../../src/editor/table/actions/columns.ts";
+import { type CellPosition, type Grid, gridAt, RULE } from "../../src/markdown/table/grid.ts";
+import { Reconciler } from "../../src/editor/table/together/reconcile.ts";
+import type { Versions } from "../../src/editor/table/together/revived.ts";
 import { stateOf } from "./grid.ts";
 
 export const START = "Above.\n\n".length;

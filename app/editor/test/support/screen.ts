@@ -3,8 +3,8 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
-import { TEXT_BLOCK } from "../../src/markdown/text-ranges.ts";
-import { scan } from "../../src/preview/scan.ts";
+import { TEXT_BLOCK } from "../../src/markdown/elements/text-ranges.ts";
+import { scan } from "../../src/editor/preview/scan/scan.ts";
 import type { Block } from "./read.ts";
 
 export interface ShownBlock extends Block {

@@ -3,10 +3,10 @@ import "fake-indexeddb/auto";
 import { setMaxListeners } from "node:events";
 import { mock, type TestContext } from "node:test";
 
-import type { LiveThread, SuggestedEdit } from "../../src/bridge/contract.ts";
-import type { StoredSuggestion } from "../../src/suggestions/store.ts";
-import { SuggestionSender } from "../../src/suggestions/sender.ts";
-import type { SuggestResult, Decision, Suggestion } from "../../src/suggestions/request.ts";
+import type { LiveThread, SuggestedEdit } from "../../src/base/contract/contract.ts";
+import type { StoredSuggestion } from "../../src/sync/suggestions/store.ts";
+import { SuggestionSender } from "../../src/sync/suggestions/sender.ts";
+import type { SuggestResult, Decision, Suggestion } from "../../src/sync/suggestions/request.ts";
 
 /** Stands in for `window`, which Node lacks. */
 export const page = new EventTarget();

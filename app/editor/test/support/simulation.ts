@@ -4,14 +4,14 @@ import { EditorState, type ChangeSpec, type TransactionSpec } from "@codemirror/
 import assert from "node:assert/strict";
 import * as Y from "yjs";
 
-import type { SuggestedEdit } from "../../src/bridge/contract.ts";
-import { resolveEdits, encodeEdits } from "../../src/suggestions/resolved-edits.ts";
-import { sameText } from "../../src/suggestions/mode/drafts.ts";
-import { editsOf } from "../../src/suggestions/mode/edits.ts";
-import { cleanTyping, newId, overlayField, overlaySpec, stepSpec } from "../../src/suggestions/mode/field.ts";
-import { changesOfDelta } from "../../src/suggestions/mode/remote-changes.ts";
-import { rebase } from "../../src/suggestions/mode/rebase.ts";
-import { adoptDrafts, markConfirmed, applyDecisions, markSent, removeDrafts } from "../../src/suggestions/mode/overlay.ts";
+import type { SuggestedEdit } from "../../src/base/contract/contract.ts";
+import { resolveEdits, encodeEdits } from "../../src/sync/suggestions/resolved-edits.ts";
+import { sameText } from "../../src/editor/suggestions/mode/drafts.ts";
+import { editsOf } from "../../src/sync/suggestions/edits.ts";
+import { cleanTyping, newId, overlayField, overlaySpec, stepSpec } from "../../src/editor/suggestions/mode/field.ts";
+import { changesOfDelta } from "../../src/editor/suggestions/mode/remote-changes.ts";
+import { rebase } from "../../src/editor/suggestions/mode/rebase.ts";
+import { adoptDrafts, markConfirmed, applyDecisions, markSent, removeDrafts } from "../../src/editor/suggestions/mode/overlay.ts";
 
 /** Returns a seeded random generator (mulberry32). */
 export function randomOf(seed: number): () => number {

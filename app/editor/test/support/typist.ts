@@ -1,18 +1,18 @@
 /** An editor without a browser, with the live preview and hidden markers. In texts, `^` is the caret and `«…»` the selection. */
 import { EditorSelection, EditorState, type Extension, findClusterBreak, type StateCommand, type TransactionSpec } from "@codemirror/state";
 
-import { breakLine, continueMarkup } from "../../src/markdown/commands.ts";
-import { toggleMark } from "../../src/markdown/formatting.ts";
-import { markdownLanguage } from "../../src/markdown/language.ts";
-import { takeOff, wordEdge } from "../../src/markers/caret.ts";
-import { clearForComposing, finishComposition } from "../../src/markers/composition.ts";
-import { hiddenMarkers } from "../../src/markers/hidden-markers.ts";
-import { leaveHeading, leaveQuote } from "../../src/markers/leave-block.ts";
-import { togglePending } from "../../src/markers/pending.ts";
-import { type Format, MARKERS } from "../../src/markers/spans.ts";
-import { takeBack } from "../../src/markers/take-back.ts";
-import { isLive } from "../../src/preview/preview.ts";
-import { scan } from "../../src/preview/scan.ts";
+import { breakLine, continueMarkup } from "../../src/markdown/formatting/commands.ts";
+import { toggleMark } from "../../src/markdown/formatting/formatting.ts";
+import { markdownLanguage } from "../../src/markdown/syntax/language.ts";
+import { takeOff, wordEdge } from "../../src/editor/typing/markers/caret.ts";
+import { clearForComposing, finishComposition } from "../../src/editor/typing/markers/composition.ts";
+import { hiddenMarkers } from "../../src/editor/typing/markers/hidden-markers.ts";
+import { leaveHeading, leaveQuote } from "../../src/editor/typing/markers/leave-block.ts";
+import { togglePending } from "../../src/editor/typing/markers/pending.ts";
+import { type Format, MARKERS } from "../../src/editor/preview/visible/spans.ts";
+import { takeBack } from "../../src/editor/typing/markers/conversions/take-back.ts";
+import { isLive } from "../../src/editor/setup/preview.ts";
+import { scan } from "../../src/editor/preview/scan/scan.ts";
 import "./stopped-clock.ts";
 
 export class Typist {

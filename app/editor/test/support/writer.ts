@@ -1,14 +1,14 @@
 /** A `Typist` with the filters of paragraphs, tables and lists too, and with a clipboard. */
 import type { Extension } from "@codemirror/state";
 
-import { renumberLists } from "../../src/lists/numbers.ts";
-import { blockEdges } from "../../src/markers/edges/block-edges.ts";
-import { paragraphEditing } from "../../src/paragraphs/editing.ts";
-import { copySelection } from "../../src/plugins/copy.ts";
-import { pasteText } from "../../src/plugins/paste-text.ts";
-import { focusTracking } from "../../src/preview/focus.ts";
-import { isLive } from "../../src/preview/preview.ts";
-import { gridPreview } from "../../src/table/preview.ts";
+import { renumberLists } from "../../src/editor/typing/lists/numbers.ts";
+import { blockEdges } from "../../src/editor/typing/markers/edges/block-edges.ts";
+import { paragraphEditing } from "../../src/editor/typing/paragraphs/editing.ts";
+import { copySelection } from "../../src/editor/clipboard/copy.ts";
+import { pasteText } from "../../src/editor/clipboard/paste-text.ts";
+import { focusTracking } from "../../src/editor/basics/focus.ts";
+import { isLive } from "../../src/editor/setup/preview.ts";
+import { gridPreview } from "../../src/editor/table/preview.ts";
 import { Typist } from "./typist.ts";
 
 export class Writer extends Typist {

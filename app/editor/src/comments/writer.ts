@@ -1,3 +1,0 @@
-/** All that the plain fields of comments and suggestions need of the editor, as one lazy module. */
-export { openPassage, rewordPassage } from "../suggestions/passage/passage.ts";
-export { closeFence, commentAsMarkdown, commentAsTyped } from "./markdown.ts";

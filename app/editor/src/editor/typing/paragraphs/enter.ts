@@ -1,0 +1,99 @@
+/** Enter starts a paragraph, which in Markdown takes a blank line. Whoever types that blank line too still gets only one. */
+import { EditorState, type Extension, type StateCommand, StateEffect, StateField, type TransactionSpec } from "@codemirror/state";
+import type { SyntaxNode } from "@lezer/common";
+
+import { itemAfter } from "../lists/new-item.ts";
+import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
+import { unescaped } from "../../preview/visible/spans.ts";
+import { afterMargin, blockOf, isAtEdge, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
+
+/** The name of an alert needs its words on the next line. */
+const ALERT = /^[\s>]+\[![a-z]+\]\s*$/i;
+/** Closing punctuation, and the quotes, brackets and markers that may follow it. */
+const SENTENCE_END = /[\p{Sentence_Terminal}:;…：；][\p{Pe}\p{Pf}\p{Pi}"'*_~`\s]*$/u;
+
+const setStarted = StateEffect.define<boolean>();
+
+/** Whether Enter has just put a blank line above the caret's line. It lasts while an underline may be being typed there. */
+export const isJustStarted = StateField.define<boolean>({
+  create: () => false,
+  update(before, tr): boolean {
+    for (const effect of tr.effects) if (effect.is(setStarted)) return effect.value;
+    if (!before || tr.reconfigured) return false;
+    const line = tr.newDoc.lineAt(tr.newSelection.main.head);
+    const isSameLine = tr.changes.mapPos(tr.startState.doc.lineAt(tr.startState.selection.main.head).from) === line.from;
+    if (!isSameLine || line.number < 3 || !isBlank(tr.newDoc.line(line.number - 1).text) || tr.isUserEvent("select")) return false;
+    return !tr.isUserEvent("input") || /^[\s>]*[-=]*$/.test(unescaped(line.text));
+  },
+});
+
+/** Declines where one line break is right: in code and other source, before a paragraph's first word, and in a list's usual cases. */
+export const startParagraph: StateCommand = ({ state, dispatch }) => {
+  if (state.readOnly || state.selection.ranges.length > 1) return false;
+  const second = secondEnter(state);
+  const edit = second ? null : firstEnter(state);
+  if (second) dispatch(state.update(second, { effects: setStarted.of(false), scrollIntoView: true, userEvent: "input.continue" }));
+  if (!edit) return second !== null;
+  // An `input` keeps the pairs of hidden markers whole, and an `input.continue` lets a typed `>` replace the inserted one.
+  const { changes, newSelection, effects } = state.update(edit, { userEvent: "input" });
+  dispatch(state.update({ changes, selection: newSelection, effects, scrollIntoView: true, userEvent: "input.continue" }));
+  return true;
+};
+
+/** The blank line is there already. An empty line leaves its quotation or item. */
+function secondEnter(state: EditorState): TransactionSpec | null {
+  const { empty, head } = state.selection.main;
+  if (!state.field(isJustStarted) || !empty || !isAtEdge(state, head, -1)) return null;
+  const line = state.doc.lineAt(head);
+  const { from } = neighbour(state, line, -1)!;
+  return line.length > 0 && isBlank(line.text) ? { changes: { from, to: line.to, insert: "\n" }, selection: { anchor: from + 1 } } : {};
+}
+
+function firstEnter(state: EditorState): TransactionSpec | null {
+  const { from, to, empty } = state.selection.main;
+  const line = state.doc.lineAt(from);
+  const block = blockOf(state, line);
+  if (!block || from < block.from || isUnfinished(state, block, from)) return null;
+  const first = state.doc.lineAt(block.from);
+  const [isAtStart, isAtEnd] = [isAtEdge(state, from, -1), isAtEdge(state, to, 1)];
+  const isWrapped = isAtEnd && to <= line.to && block.to > line.to;
+  if (block.parent?.name === "ListItem" && block.parent.from >= first.from) {
+    if (empty && line.from === first.from && !isWrapped) return null;
+    const range = { from: isAtStart && line.from > first.from ? line.from - 1 : from, to };
+    return itemAfter(state, block.parent, isWrapped ? { from, to: afterMargin(neighbour(state, line, 1)!) } : range);
+  }
+  if (isAtStart || ALERT.test(line.text)) return null;
+  if (!isParagraph(block)) return afterHeading(state, block, isAtEnd);
+  // A line with a pipe may be a table's first row, and the end of a wrapped line has one line break already. `gaps.ts` does the rest.
+  const mayBeRow = isAtEnd && line.from === first.from && line.text.includes("|");
+  return mayBeRow || isWrapped ? null : blankLine(state, block, { from, to });
+}
+
+function afterHeading(state: EditorState, heading: SyntaxNode, isAtEnd: boolean): TransactionSpec | null {
+  const { from, to, empty } = state.selection.main;
+  if (heading.name.startsWith("Setext")) {
+    return empty && isAtEnd ? blankLine(state, heading, { from: heading.to, to: heading.to }) : null;
+  }
+  const words = state.sliceDoc(heading.from, from);
+  return /^#+\s*[*_~`[]*$/.test(words) ? null : blankLine(state, heading, { from, to });
+}
+
+function blankLine(state: EditorState, block: SyntaxNode, { from, to }: TextRange): TransactionSpec {
+  const margin = block.parent?.name === "Document" ? "" : marginOf(state.doc.lineAt(block.from));
+  const insert = `\n${margin.trimEnd()}\n${margin}`;
+  return { changes: { from, to, insert }, selection: { anchor: from + insert.length }, effects: setStarted.of(true) };
+}
+
+/** An underline that is typed after one Enter belongs to the line above. Dashes after a sentence are a divider. */
+const keepUnderline = EditorState.transactionFilter.of((tr) => {
+  if (!tr.startState.field(isJustStarted, false) || !tr.isUserEvent("input.type") || tr.isUserEvent("input.type.compose")) return tr;
+  const line = tr.newDoc.lineAt(tr.newSelection.main.head);
+  const underline = /^[\s>]*(===|---)$/.exec(line.text)?.[1];
+  if (!underline || line.number < 3) return tr;
+  const above = tr.startState.doc.line(line.number - 2);
+  if (!isParagraph(blockOf(tr.startState, above)) || (underline === "---" && SENTENCE_END.test(above.text))) return tr;
+  return [tr, { changes: { from: above.to, to: line.from - 1 }, sequential: true }];
+});
+
+/** What `startParagraph` needs. */
+export const paragraphStarts: Extension = [isJustStarted, keepUnderline];

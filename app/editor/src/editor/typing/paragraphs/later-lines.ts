@@ -1,0 +1,27 @@
+/** A paragraph that is joined to another block takes its later lines along. A heading has only one line, and other blocks have their own margin. */
+import { syntaxTree } from "@codemirror/language";
+import { type ChangeSpec, EditorState } from "@codemirror/state";
+
+import { textBlockAt } from "../../../markdown/elements/text-ranges.ts";
+import { isUserEdit } from "../markers/guard.ts";
+import { isLive } from "../../setup/preview.ts";
+import { afterMargin, isParagraph, marginOf } from "./lines.ts";
+
+export const joinLaterLines = EditorState.transactionFilter.of((tr) => {
+  const { startState: state, newDoc } = tr;
+  if (!isUserEdit(tr) || !state.facet(isLive)) return tr;
+  const changes: ChangeSpec[] = [];
+  tr.changes.iterChangedRanges((from, to, start, end) => {
+    const line = state.doc.lineAt(from);
+    if (to <= line.to || to < afterMargin(state.doc.lineAt(to))) return;
+    const paragraph = textBlockAt(syntaxTree(state), to);
+    if (!isParagraph(paragraph) || paragraph.from <= from) return;
+    const upper = textBlockAt(syntaxTree(state), line.to - 1);
+    const isInHeading = upper?.name.startsWith("ATX") && from > upper.from && end <= newDoc.lineAt(start).to;
+    const insert = isInHeading ? " " : marginOf({ text: state.sliceDoc(line.from, from) });
+    for (const { 0: text, index } of state.sliceDoc(to, paragraph.to).matchAll(isInHeading ? / *\n[ \t>]*/g : /(?<=\n)[ \t>]+/g))
+      if (text !== insert)
+        changes.push({ from: tr.changes.mapPos(to + index, 1), to: tr.changes.mapPos(to + index + text.length, 1), insert });
+  });
+  return changes.length === 0 ? tr : [tr, { changes, sequential: true }];
+});

@@ -1,0 +1,95 @@
+/** Fetches and caches summaries of referenced designs, batching lookups into one request. */
+import { rpc } from "../../base/net/rpc.ts";
+import type { ImportFacts } from "./imported.ts";
+import type { DesignPlace } from "./names.ts";
+
+/** Mirrors `DesignCard` in `crates/model/src/library/design.rs`. */
+export interface DesignCard {
+  number: number;
+  title: string;
+  state: string;
+  /** The newest open proposal: its number and state. */
+  proposal: [number: number, state: string] | null;
+  /** That proposal's id and status. */
+  status?: [id: string, status: string] | null;
+  owner: { name: string };
+  imported?: ImportFacts;
+  archived: boolean;
+  moved_to?: DesignPlace;
+}
+
+/** A design's state changes only a few times in its life. */
+const CACHE_TTL_MS = 60_000;
+const BATCH_DELAY_MS = 20;
+/** The server's limit. */
+const MAX_BATCH = 100;
+
+interface CacheEntry {
+  card: Promise<DesignCard | null>;
+  at: number;
+}
+
+export class DesignCardCache {
+  static readonly #teams = new Map<string, DesignCardCache>();
+
+  /** Returns the cache for a team slug. */
+  static forTeam(team: string): DesignCardCache {
+    const known = DesignCardCache.#teams.get(team) ?? new DesignCardCache(team);
+    DesignCardCache.#teams.set(team, known);
+    return known;
+  }
+
+  readonly #team: string;
+  readonly #entries = new Map<number, CacheEntry>();
+  #queued = new Map<number, (card: DesignCard | null) => void>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  private constructor(team: string) {
+    this.#team = team;
+  }
+
+  /** Resolves to null if the design does not exist, the user cannot read it, or the request fails. */
+  get(number: number): Promise<DesignCard | null> {
+    const known = this.#entries.get(number);
+    if (known && Date.now() - known.at < CACHE_TTL_MS) return known.card;
+    const card = new Promise<DesignCard | null>((resolve) => this.#queued.set(number, resolve));
+    this.#entries.set(number, { card, at: Date.now() });
+    this.#timer ??= setTimeout(() => this.#flush(), BATCH_DELAY_MS);
+    return card;
+  }
+
+  #flush(): void {
+    this.#timer = undefined;
+    const wanted = [...this.#queued];
+    this.#queued = new Map();
+    for (let from = 0; from < wanted.length; from += MAX_BATCH) void this.#fetchBatch(wanted.slice(from, from + MAX_BATCH));
+  }
+
+  async #fetchBatch(wanted: [number, (card: DesignCard | null) => void][]): Promise<void> {
+    try {
+      const cards = await rpc<DesignCard[]>("designs/cards", { team: this.#team, numbers: wanted.map(([number]) => number) });
+      const found = new Map(cards.map((card) => [card.number, card]));
+      for (const [number, resolve] of wanted) resolve(found.get(number) ?? null);
+    } catch {
+      // Failures are not cached.
+      for (const [number, resolve] of wanted) {
+        this.#entries.delete(number);
+        resolve(null);
+      }
+    }
+  }
+}
+
+export function stateLabel({ state, archived = false }: Pick<DesignCard, "state"> & Partial<Pick<DesignCard, "archived">>, status?: string): string {
+  // A design that is only proposed has its proposal's status.
+  return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? "draft") : state);
+}
+
+/** Returns the status label of the newest open proposal, or null if there is none. */
+export function proposalLabel({ proposal, status }: Pick<DesignCard, "proposal" | "status">): string | null {
+  return proposal && toLabel(status?.[1] ?? proposal[1]);
+}
+
+function toLabel(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1).replace("_", " ");
+}

@@ -1,0 +1,83 @@
+/** The request that sends suggestions to the server. */
+import { withActor } from "../../base/net/acting.ts";
+import type { Refusal, SuggestedEdit } from "../../base/contract/contract.ts";
+import { reportProxyLimit } from "../../base/net/proxy-limit.ts";
+import { whenLoaded } from "../../base/net/chunks.ts";
+
+const TIMEOUT_MS = 30_000;
+
+/** A suggestion's current state. Empty edits withdraw it. */
+export interface Suggestion {
+  /** The id of both the suggestion and its thread. */
+  thread: string;
+  edits: SuggestedEdit[];
+  /** Its passage has changed since it was typed, and the server should keep it all the same. */
+  outdated?: true;
+}
+
+/** An edit's text without its position. */
+export type EditText = Pick<SuggestedEdit, "original" | "replacement">;
+
+export interface Decision {
+  /** False if it was rejected or withdrawn. */
+  accepted: boolean;
+  /** Its edits at the time of the decision. */
+  edits: readonly EditText[];
+}
+
+/** The server's result for one suggestion: stored, position unknown, or already decided. */
+export type SuggestResult = "kept" | "outdated" | Decision;
+
+/** Why one suggestion is refused: it is invalid, or there are too many threads. */
+export type SuggestionProblem = "unfit" | "crowded";
+
+/** A refusal that retrying would not change. */
+export class RefusedError extends Error {
+  /** `problem` is set if the refusal is about one suggestion rather than the user or the proposal. */
+  constructor(
+    readonly reason: Refusal,
+    readonly problem: SuggestionProblem | null = null,
+  ) {
+    super(`suggestions are refused: ${reason}`);
+  }
+}
+
+/** By HTTP status (`AppError`). */
+const REASONS: Readonly<Record<number, Refusal>> = { 401: "signed-out", 403: "role", 404: "gone", 409: "closed", 413: "role", 422: "role" };
+/** By HTTP status or conflict code. */
+const PROBLEMS: Readonly<Record<string, SuggestionProblem>> = { 413: "unfit", 422: "unfit", taken: "unfit", "too-many-threads": "crowded" };
+
+/** Sends suggestions and returns their results in order. Throws `RefusedError`, or any other error if a retry may help. */
+export async function postSuggestions(proposal: string, suggested: Suggestion[], account?: string): Promise<SuggestResult[]> {
+  const response = await fetch(withActor("/rpc/suggestions/suggest", account), {
+    method: "POST",
+    headers: { "Content-Type": "application/json", Accept: "application/json" },
+    body: JSON.stringify({ proposal, suggested }),
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  reportProxyLimit(response);
+  const reason = REASONS[response.status];
+  if (reason) throw new RefusedError(reason, PROBLEMS[(await conflictCode(response)) ?? response.status] ?? null);
+  if (!response.ok) throw new Error(`the server answered ${response.status}`);
+  const results: unknown = await response.json();
+  if (!isResultList(results, suggested.length)) throw new Error("unexpected response from the server");
+  const decisions = results.includes("decided") ? await fetchDecisions(proposal) : null;
+  return results.map((result, n) => (result === "decided" ? (decisions?.get(suggested[n]!.thread) ?? { accepted: false, edits: [] }) : result));
+}
+
+/** Fetches decisions directly. The page's list arrives later and omits suggestions whose text is gone. */
+async function fetchDecisions(proposal: string): Promise<Map<string, Decision>> {
+  const { rpc } = await whenLoaded(() => import("../../base/net/rpc.ts"));
+  const threads = await rpc<{ id: string; suggestion: { state: string; edits: EditText[] } | null }[]>("threads/list", new URLSearchParams({ proposal }));
+  return new Map(threads.flatMap(({ id, suggestion }) => (suggestion ? [[id, { accepted: suggestion.state === "accepted", edits: suggestion.edits }]] : [])));
+}
+
+/** Returns a conflict's error code. */
+async function conflictCode(response: Response): Promise<string | undefined> {
+  const error = (await response.json().catch(() => null)) as { conflict?: { code?: string } } | null;
+  return error?.conflict?.code;
+}
+
+function isResultList(value: unknown, length: number): value is ("kept" | "outdated" | "decided")[] {
+  return Array.isArray(value) && value.length === length && value.every((one) => one === "kept" || one === "decided" || one === "outdated");
+}

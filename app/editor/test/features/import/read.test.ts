@@ -1,0 +1,92 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import type { Archive } from "../../../src/features/import/read/archive.ts";
+import { openChoice } from "../../../src/features/import/read/choice.ts";
+import { isText, readText } from "../../../src/features/import/read/content.ts";
+import { Allowance, problemOf, Refusal } from "../../../src/features/import/read/limits.ts";
+import { entriesOf, quietWork, statingSize, zipOf } from "../../support/archive-fixture.ts";
+
+const open = (...files: File[]): Promise<Archive> => openChoice(files, new Allowance(), quietWork().signal);
+const pathsOf = ({ entries }: Archive): string[] => entries.map(({ path }) => path);
+const decode = (content: BlobPart): ReturnType<typeof readText> => readText(entriesOf({ "a.md": content })[0]!);
+
+test("names as Windows and macOS zip them lose their top folder and their clutter", async () => {
+  const zip = await zipOf([
+    ["adr\\old\\1-?.md", "a", { useUnicodeFileNames: false, encodeText: (name) => Buffer.from(name.replace("?", "\x81"), "latin1") }],
+    ["adr/2-cafe\u0301.md", "b", { useUnicodeFileNames: false }],
+    ...["__MACOSX/adr/._2.md", "adr/.DS_Store", "adr\\Thumbs.db", "adr/.git/HEAD", "adr\\old\\"].map((name): [string, string] => [
+      name,
+      "",
+    ]),
+  ]);
+  assert.deepEqual(pathsOf(await open(zip)), ["2-café.md", "old/1-ü.md"]);
+});
+
+test("paths that leave the archive, links and second files of a name are named and left out", async () => {
+  const names = ["a/é.md", "a/e\u0301.md", "b/2.md", "../up.md", "a\\..\\..\\up.md", "/etc/x.md", "C:\\x.md"];
+  const archive = await open(
+    await zipOf([...names.map((name): [string, string] => [name, "x"]), ["link.md", "/etc/x", { unixMode: 0o120777 }]]),
+  );
+  assert.deepEqual(pathsOf(archive), ["a/é.md", "b/2.md"]);
+  const reasons = archive.leftOut.map(({ why }) => /same name|\.\.|absolute|symbolic/.exec(why)?.[0]);
+  assert.deepEqual(reasons, ["same name", "..", "..", "absolute", "absolute", "symbolic"]);
+});
+
+test("an archive past a limit, an encrypted one and a damaged one are refused", async () => {
+  await assert.rejects(open(...Array<File>(50_001).fill(new File([], "a.md"))), /more than 50,000 files/);
+  assert.equal((await open(await zipOf([[`top/${"a/".repeat(32)}1.md`, ""]]))).entries.length, 1);
+  await assert.rejects(open(await zipOf([[`top/${"a/".repeat(33)}1.md`, ""]])), /more than 32 deep/);
+  await assert.rejects(open(await statingSize(await zipOf([["1.md", "x"]]), 2 ** 31 + 1)), /larger than 2 GB/);
+  await assert.rejects(open(await zipOf([["1.md", "x", { password: "secret" }]])), /encrypted/);
+  await assert.rejects(open(new File(["<html>"], "a.zip")), /not a zip file/);
+});
+
+test("an entry that is larger than its header says ends the reading", async () => {
+  const { entries } = await open(await statingSize(await zipOf([["1.md", "x".repeat(1_000_000)]]), 10));
+  await assert.rejects(readText(entries[0]!).catch(problemOf), Refusal);
+});
+
+test("a zip among other files is not opened", async () => {
+  const { entries } = await open(await zipOf([["1.md", "x"]]), new File(["y"], "2.md"));
+  assert.deepEqual(
+    entries.map(({ problem }) => problem),
+    [undefined, "A zip file is opened only when you choose it by itself."],
+  );
+});
+
+test("UTF-8 keeps its byte order mark and line ends", async () => {
+  assert.deepEqual(await decode("\ufeff# Café\r\n"), { text: "\ufeff# Café\r\n", warnings: [] });
+});
+
+test("other encodings are converted with a warning and lose their mark", async () => {
+  for (const text of ["\ufeff# Café\r\n", "# Café\r\n"]) {
+    for (const bytes of [Buffer.from(text, "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
+      assert.deepEqual(await decode(bytes), { text: "# Café\r\n", warnings: ["Converted from UTF-16."] });
+    }
+  }
+  assert.deepEqual(await decode(Buffer.from("# Café", "latin1")), { text: "# Café", warnings: ["Converted from Windows-1252."] });
+});
+
+test("a text with a zero byte or over 5 MB cannot be read", async () => {
+  await assert.rejects(decode("# A title\0 and more words"), /not text/);
+  await assert.rejects(decode(new Uint8Array(5 * 1024 ** 2 + 1)), /larger than 5 MB/);
+});
+
+test("the recogniser sees Markdown, small YAML and numbered files without an extension", () => {
+  const files = {
+    "a.MD": "",
+    "b.mdx": "",
+    "kep.yaml": "",
+    "v1.2/ADR-7": "",
+    "big.yml": "x".repeat(200_000),
+    "2024/LICENSE": "",
+    "1.txt": "",
+  };
+  assert.deepEqual(
+    entriesOf(files)
+      .filter(isText)
+      .map(({ path }) => path),
+    ["a.MD", "b.mdx", "kep.yaml", "v1.2/ADR-7"],
+  );
+});
