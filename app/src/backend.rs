@@ -14,7 +14,7 @@ use model::theme::Theme;
 use send_wrapper::SendWrapper;
 use serde::de::DeserializeOwned;
 
-/// `app/editor/src/net/proxy-limit.ts` has the same words.
+/// `app/editor/src/base/net/proxy-limit.ts` has the same words.
 pub const PROXY_LIMIT: &str = "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size \
                                of requests (in nginx: client_max_body_size).";
 

@@ -1,4 +1,5 @@
-//! All that the rail says to the script that positions its cards. `MarginHandle` in `app/editor/src/bridge/contract.ts` describes each call.
+//! All that the rail says to the script that positions its cards.
+//! `MarginHandle` in `app/editor/src/base/contract/contract.ts` describes each call.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,4 +1,4 @@
-//! A template's prompts, which are HTML comments that the editor removes at the first key (`app/editor/src/markdown/comments.ts`).
+//! A template's prompts, which are HTML comments that the editor removes at the first key (`app/editor/src/markdown/elements/comments.ts`).
 
 use std::ops::Range;
 

@@ -8,7 +8,7 @@ use model::revision::ComparisonSide;
 use crate::backend;
 use crate::editor::Mounted;
 
-/// A place in a text and where it stands in the window: `Position` in `app/editor/src/bridge/contract.ts`.
+/// A place in a text and where it stands in the window: `Position` in `app/editor/src/base/contract/contract.ts`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Position {
     offset: u32,

@@ -1,4 +1,4 @@
-//! The frame of a comment's text area, with the comment's pictures. `app/editor/src/comments/pictures.ts` adds and removes them.
+//! The frame of a comment's text area, with the comment's pictures. `app/editor/src/features/comments/pictures.ts` adds and removes them.
 
 use leptos::ev::Event;
 use leptos::prelude::*;

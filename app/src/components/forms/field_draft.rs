@@ -1,4 +1,4 @@
-//! Drafts of text areas, stored on the device until they are sent or discarded (`app/editor/src/offline/field-drafts.ts`).
+//! Drafts of text areas, stored on the device until they are sent or discarded (`app/editor/src/sync/offline/field-drafts.ts`).
 
 use leptos::ev::Event;
 use leptos::prelude::*;

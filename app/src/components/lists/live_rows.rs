@@ -1,4 +1,5 @@
-//! Rows that follow other people's changes without moving under the pointer. `app/editor/src/viewport/focus-recovery.ts` keeps their focus.
+//! Rows that follow other people's changes without moving under the pointer.
+//! `app/editor/src/base/viewport/focus-recovery.ts` keeps their focus.
 
 use std::collections::HashSet;
 

@@ -60,7 +60,7 @@ pub fn author_mark(author: Option<Person>) -> AnyView {
     author.map(|person| view! { <Avatar person size="small"/> }).into_any()
 }
 
-/// Shows the day, until `app/editor/src/page/local-times.ts` shortens it to "2 hours" or "Monday".
+/// Shows the day, until `app/editor/src/features/page/local-times.ts` shortens it to "2 hours" or "Monday".
 #[component]
 pub fn RowTime(at: OffsetDateTime) -> impl IntoView {
     let at = at.to_offset(UtcOffset::UTC);

@@ -1,8 +1,8 @@
 //! The rail beside the text. It shows the threads as a margin, each card next to its passage, or as a list.
 //!
 //! The server owns the threads and their places in each text. This module owns the cards' state and markup, and measures no element.
-//! `app/editor/src/margin/` owns positions, hover and scrolling. The reader or the editor owns the highlights and the selection, and tells
-//! the margin how high each passage is. `app/editor/src/bridge/contract.ts` declares the calls in both directions.
+//! `app/editor/src/features/margin/` owns positions, hover and scrolling. The reader or the editor owns the highlights and the selection,
+//! and tells the margin how high each passage is. `app/editor/src/base/contract/contract.ts` declares the calls in both directions.
 //!
 //! The lines beside an accepted text are the exception: that page gets the heights of the passages and stacks its lines itself.
 

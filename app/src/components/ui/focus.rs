@@ -1,4 +1,4 @@
-//! Moves the focus to elements that are about to be rendered. `app/editor/src/viewport` decides what scrolls.
+//! Moves the focus to elements that are about to be rendered. `app/editor/src/base/viewport` decides what scrolls.
 
 use leptos::html::Textarea;
 use leptos::prelude::*;

@@ -1,4 +1,5 @@
-//! Timestamps, rendered in UTC. `app/editor/src/page/local-times.ts` converts them to local or relative times and keeps them current.
+//! Timestamps, rendered in UTC.
+//! `app/editor/src/features/page/local-times.ts` converts them to local or relative times and keeps them current.
 
 use leptos::prelude::*;
 use time::{Duration, OffsetDateTime, UtcOffset};

@@ -78,7 +78,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
     }
 }
 
-/// The guide belongs to the pages of the sample that the user has loaded. `app/editor/src/guide` draws it.
+/// The guide belongs to the pages of the sample that the user has loaded. `app/editor/src/features/guide` draws it.
 fn follow_with_guide(sample: Option<String>, pathname: Memo<String>) {
     Effect::new(move || {
         let path = pathname.get();

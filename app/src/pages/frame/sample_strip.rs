@@ -1,4 +1,4 @@
-//! The strip above the sample team's pages, with Continue as. `app/editor/src/page/continue-as.ts` enhances its form.
+//! The strip above the sample team's pages, with Continue as. `app/editor/src/features/page/signing-in/continue-as.ts` enhances its form.
 
 use api::samples::ContinueAs;
 use leptos::prelude::*;

@@ -1,4 +1,4 @@
-//! Importing a folder or a zip. The files are read and converted in the browser, by `app/editor/src/archive`.
+//! Importing a folder or a zip. The files are read and converted in the browser, by `app/editor/src/features/import`.
 
 use api::teams::GetTeam;
 use leptos::html::Div;

@@ -105,7 +105,7 @@ pub fn NewDesignDialog(dialog: NewDesign) -> impl IntoView {
 fn open_when_created(team: RwSignal<String>, answer: Signal<Option<Result<NewDesignIds, AppError>>>, state: &'static str) {
     let navigate = use_navigate();
     on_success(answer, move |created: NewDesignIds| {
-        // `shortcuts/single-keys.ts` reads the state, and takes no letter for a shortcut until the editor has the caret.
+        // `keys/single-keys.ts` reads the state, and takes no letter for a shortcut until the editor has the caret.
         let options = NavigateOptions { state: leptos_router::location::State::new(Some(state.into())), ..NavigateOptions::default() };
         navigate(&links::draft(&team.get_untracked(), created.number, "write"), options);
     });

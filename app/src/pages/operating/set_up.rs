@@ -73,7 +73,7 @@ fn FirstAccount(set_up: Call<SetUpAction>, wants_sample: NodeRef<Input>) -> impl
                     <Field name="email" label="E-mail" kind="email" autocomplete="username" problem=problem("email")/>
                     <PasswordField name="password" label="Password" autocomplete="new-password" hint=PASSWORD_HINT problem=problem("password")/>
                     <Field name="team" label="Team" hint="For example Platform. You can invite people later." problem=problem("team")/>
-                    // `app/editor/src/page/set-up-code.ts` fills this in from the printed link, which hides it.
+                    // `app/editor/src/features/page/signing-in/set-up-code.ts` fills this in from the printed link, which hides it.
                     <div class="set-up-code">
                         <Field name="code" label="One-time code" hint="The server printed it when it started." problem=code_problem/>
                     </div>

@@ -1,4 +1,4 @@
-//! The pictures that end a comment, which its field shows as thumbnails. `app/editor/src/comments/attached.ts` has the same rules.
+//! The pictures that end a comment, which its field shows as thumbnails. `app/editor/src/features/comments/attached.ts` has the same rules.
 
 /// The alternative text of such a picture, which also stands for the picture where only words are shown.
 pub const DESCRIPTION: &str = "Picture";

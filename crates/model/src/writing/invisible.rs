@@ -1,6 +1,6 @@
 //! Characters that show nothing, yet reorder a text or carry words that only a program reads.
 //!
-//! One is *hidden* unless the script or the emoji around it needs it. `app/editor/src/invisible/find.ts` has the same rules.
+//! One is *hidden* unless the script or the emoji around it needs it. `app/editor/src/markdown/invisible/find.ts` has the same rules.
 
 use std::ops::Range;
 

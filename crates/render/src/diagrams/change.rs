@@ -50,7 +50,7 @@ impl<'d> DiagramChange<'d> {
         Some(Self { drawn: union.fates.into_iter().map(sides).collect(), source: union.source, lines })
     }
 
-    /// Returns `Change` of `app/editor/src/reader/diagrams/change.ts`.
+    /// Returns `Change` of `app/editor/src/reader/blocks/diagrams/change.ts`.
     pub fn to_json(&self, old_units: &Utf16Offsets<'_>, new_units: &Utf16Offsets<'_>) -> Value {
         let part = |Sides { old, new, sign }: &Sides<'_>| {
             let mut json = new.map(|part| part.to_json(new_units)).or_else(|| old.map(|part| part.to_json(old_units)))?;

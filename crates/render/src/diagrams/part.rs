@@ -1,4 +1,4 @@
-//! A box, arrow or message as a page needs it: `Part` in `app/editor/src/reader/parts.ts`.
+//! A box, arrow or message as a page needs it: `Part` in `app/editor/src/reader/text/parts.ts`.
 
 use std::ops::Range;
 

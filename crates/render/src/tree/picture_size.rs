@@ -1,4 +1,4 @@
-//! How large a picture is shown. `app/editor/src/markdown/picture.ts` has the same least sizes.
+//! How large a picture is shown. `app/editor/src/markdown/elements/picture.ts` has the same least sizes.
 
 use model::picture::{PictureFormat, PictureName};
 

@@ -21,7 +21,7 @@ static SETTING: LazyLock<Regex> = LazyLock::new(|| regex(r#"([a-z0-9-]+)["']?[ \
 /// Mermaid writes `#8238;` for `&#8238;`, and `#zwj;` for `&zwj;`.
 static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&?#(?:([0-9]+|x[[:xdigit:]]+)|([a-zA-Z]+));"));
 
-/// The colours of labels and of nodes in `app/editor/src/mermaid-frame.ts`. A diagram with a bare fill is always drawn light.
+/// The colours of labels and of nodes in `app/editor/src/entries/mermaid-frame.ts`. A diagram with a bare fill is always drawn light.
 const LIGHT_TEXT: [u8; 3] = [0x1d, 0x22, 0x30];
 const NODES: [[u8; 3]; 2] = [[0xee, 0xf1, 0xfb], [0x26, 0x2d, 0x42]];
 /// In pixels or points.

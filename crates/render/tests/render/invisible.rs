@@ -18,7 +18,7 @@ struct Cases {
     hidden: Vec<(String, String)>,
 }
 
-/// `app/editor/test/invisible/invisible.test.ts` reads the same list.
+/// `app/editor/test/markdown/invisible/invisible.test.ts` reads the same list.
 static CASES: LazyLock<Cases> = LazyLock::new(|| serde_json::from_str(include_str!("../../../../app/editor/test/invisible.json")).unwrap());
 
 /// Unicode's own list, of which the first tag characters stand for the thousands of unassigned ones.

@@ -16,7 +16,7 @@ fn number(html: &str, attribute: &str) -> usize {
     html.split_once(attribute).unwrap().1.split('"').nth(1).unwrap().parse().unwrap()
 }
 
-/// `app/editor/test/markdown/maths.test.ts` reads the same list.
+/// `app/editor/test/markdown/syntax/maths.test.ts` reads the same list.
 #[test]
 fn the_renderer_detects_the_same_maths_as_the_editor() {
     let cases: Vec<Case> = serde_json::from_str(include_str!("../../../../app/editor/test/maths.json")).unwrap();

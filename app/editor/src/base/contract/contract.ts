@@ -35,7 +35,7 @@ export interface ReaderOptions {
   compared?: boolean;
 }
 
-/** The state shown in the status line. `document/status.ts` defines each value. */
+/** The state shown in the status line. `sync/status.ts` defines each value. */
 export type Status =
   | "connecting"
   | "saving"

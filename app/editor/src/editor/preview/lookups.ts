@@ -1,4 +1,4 @@
-/** What the preview looks up outside the source that it draws. `plugins/load-lookups.ts` fetches each part once a text needs it. */
+/** What the preview looks up outside the source that it draws. `load-lookups.ts` fetches each part once a text needs it. */
 import { StateEffect, StateField, type EditorState } from "@codemirror/state";
 
 import type { EmojiNames } from "../../markdown/elements/emoji.ts";

@@ -52,7 +52,7 @@ export class EditorPlace {
     this.#keeper.onThreads();
   }
 
-  /** Call when the text has changed under the held offset. `viewport/edit-anchor.ts` keeps the place from then on. */
+  /** Call when the text has changed under the held offset. `viewport/editor/edit-anchor.ts` keeps the place from then on. */
   onEdit(): void {
     this.#keeper.release();
   }

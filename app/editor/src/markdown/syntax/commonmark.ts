@@ -1,6 +1,6 @@
 /**
  * Fixes the cases where Lezer nests blocks differently from CommonMark, and so from the rendered text. Lezer has no options for these, so this patches its
- * internals; `test/markdown/commonmark.test.ts` compares the result with the reference parser.
+ * internals; `test/markdown/syntax/commonmark.test.ts` compares the result with the reference parser.
  */
 import type { BlockContext, LeafBlock, Line, MarkdownParser } from "@lezer/markdown";
 

@@ -111,7 +111,7 @@ fn follow_links(margin: Margin) {
     });
 }
 
-/// `ReadThread` in `app/editor/src/bridge/contract.ts`.
+/// `ReadThread` in `app/editor/src/base/contract/contract.ts`.
 #[derive(Serialize)]
 struct Passage {
     id: ThreadId,

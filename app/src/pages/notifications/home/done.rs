@@ -1,4 +1,5 @@
-//! Marking a turn as done, and undoing that. `app/editor/src/shortcuts/handlers.ts` clicks the button whose `aria-keyshortcuts` names a key.
+//! Marking a turn as done, and undoing that.
+//! `app/editor/src/features/shortcuts/handlers.ts` clicks the button whose `aria-keyshortcuts` names a key.
 
 use api::home::SetTurnDone;
 use leptos::prelude::*;

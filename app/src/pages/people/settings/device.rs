@@ -1,4 +1,4 @@
-//! The offline copies on this device. Their rows are rendered by the same script as the offline page (`app/editor/src/offline`).
+//! The offline copies on this device. Their rows are rendered by the same script as the offline page (`app/editor/src/features/offline`).
 
 use leptos::html::Div;
 use leptos::prelude::*;

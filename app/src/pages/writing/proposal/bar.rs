@@ -42,7 +42,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
                 <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
                 <div class="presence" node_ref=ctx.presence></div>
             </div>
-            // `app/editor/src/meeting` renders the readers and a meeting's buttons into it.
+            // `app/editor/src/features/meeting` renders the readers and a meeting's buttons into it.
             <div class="audience"></div>
             <ModeSegments/>
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>

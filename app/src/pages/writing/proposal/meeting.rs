@@ -1,4 +1,4 @@
-//! Connects the page to presence and meetings, which `app/editor/src/meeting` runs. The types mirror `bridge/meeting-contract.ts`.
+//! Connects the page to presence and meetings, which `app/editor/src/features/meeting` runs. The types mirror `contract/meeting-contract.ts`.
 
 mod agenda;
 

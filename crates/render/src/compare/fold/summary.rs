@@ -8,7 +8,8 @@ const MAX_NAMED: usize = 3;
 
 /// Returns "2 unchanged sections: Rollout, Alternatives", "4 unchanged paragraphs" or "Unchanged: 2 paragraphs and a table".
 ///
-/// `headings` are those of the fold and of the folds right after it. `app/editor/src/page/folds.ts` renames a row that was opened in part.
+/// `headings` are those of the fold and of the folds right after it.
+/// `app/editor/src/features/page/folds.ts` renames a row that was opened in part.
 pub fn of(blocks: &[&Block<'_>], headings: &[&Block<'_>]) -> String {
     if headings.is_empty() { kinds(blocks) } else { sections(headings) }
 }

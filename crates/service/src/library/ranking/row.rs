@@ -139,7 +139,7 @@ impl RowWriter<'_> {
         SearchHit { kind, snippet: line.excerpt(self.weights).to_html(), link }
     }
 
-    /// Returns the fragment from which `app/editor/src/reader/search-hits.ts` finds the passage.
+    /// Returns the fragment from which `app/editor/src/reader/links/search-hits.ts` finds the passage.
     fn fragment(&self, line: &Marked) -> String {
         let (excerpt, mut found) = (line.excerpt(self.weights), Vec::new());
         for word in excerpt.marked() {

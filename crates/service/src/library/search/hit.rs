@@ -34,7 +34,7 @@ fn shown_words(place: &SearchPlace, terms: &SearchTerms) -> String {
     plain.filter(has_match).unwrap_or_else(|| render::strip_mentions(&place.body))
 }
 
-/// Returns the fragment from which `app/editor/src/reader/search-hits.ts` finds the passage. Empty if no word is marked.
+/// Returns the fragment from which `app/editor/src/reader/links/search-hits.ts` finds the passage. Empty if no word is marked.
 fn fragment(excerpt: &snippet::Excerpt<'_>, kind: HitKind) -> String {
     let mut found: Vec<&str> = Vec::new();
     for word in excerpt.marked() {

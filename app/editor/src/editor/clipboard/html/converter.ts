@@ -56,7 +56,7 @@ function otherRules(service: TurndownService): void {
   service.addRule("formula", {
     filter: (node) => node.matches(".katex"),
     replacement: (text, node) => {
-      // Not every browser copies the hidden annotation, so our formulas (`reader/formula.ts`) also carry their source in `data-tex`.
+      // Not every browser copies the hidden annotation, so our formulas (`reader/blocks/formula.ts`) also carry their source in `data-tex`.
       const source = node.closest("[data-tex]")?.getAttribute("data-tex") ?? node.querySelector("annotation")?.textContent;
       if (!source) return text;
       return node.parentElement?.matches(".katex-display") ? `\n\n$$\n${source.trim()}\n$$\n\n` : `$${source.trim()}$`;

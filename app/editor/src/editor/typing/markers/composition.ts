@@ -49,7 +49,7 @@ const unguarded = StateField.define<Held | null>({
   },
 });
 
-/** Other people's edits are held back during a composition, but not for ever (`document/binding.ts`). */
+/** Other people's edits are held back during a composition, but not for ever (`setup/binding.ts`). */
 function rebased({ before, changes }: Held, tr: Transaction): Held {
   const back = changes.invert(before.doc);
   return {

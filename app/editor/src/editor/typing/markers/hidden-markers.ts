@@ -4,17 +4,17 @@
  * Keys, paste, Replace and input methods only say which characters should appear and vanish. Their user event says whether the new text is
  * literal or Markdown. Transaction filters then write the source, in this order:
  *
- * 1. `table/guard.ts` and `markers/edges/` cut the edit down to the content of cells and fenced blocks.
+ * 1. `table/guard/` and `markers/edges/` cut the edit down to the content of cells and fenced blocks.
  * 2. `markers/guard.ts` moves, joins or removes markers until the parser reads them all. It never rewrites words.
  * 3. `paragraphs/` keeps the lines of a paragraph together, and paragraphs apart.
- * 4. `markers/as-typed.ts` parses the changed blocks as the server does, and escapes each sign that has become syntax. It spares only the
+ * 4. `escapes/as-typed.ts` parses the changed blocks as the server does, and escapes each sign that has become syntax. It spares only the
  *    Markdown that the key has completed according to a rule in `conversions.ts`.
  * 5. `markers/edges/kinds.ts` adds the blank lines that keep each block its kind.
  *
  * Composed text is replayed as keys when its composition ends. Comments and the form for suggestions are plain fields, whose text is typed
  * into an editor without a view when it is sent (`keyboard.ts`).
  *
- * `test/markers/as-typed.test.ts` edits texts at random, and compares the server's rendering with a model of blocks and characters.
+ * `test/editor/typing/markers/as-typed.test.ts` edits texts at random, and compares the server's rendering with a model of blocks and characters.
  */
 import { EditorState, type Extension, Prec } from "@codemirror/state";
 import { EditorView, type KeyBinding, keymap } from "@codemirror/view";

@@ -114,7 +114,7 @@ function fix(tokens: Token[], open: Token, close: Token): boolean {
   return flank(tokens, last, 1) || flank(tokens, first, -1);
 }
 
-/** A marker between punctuation inside and a letter outside is not read (`markdown/flanking.ts`), so one of the two changes sides. */
+/** A marker between punctuation inside and a letter outside is not read (`formatting/flanking.ts`), so one of the two changes sides. */
 function flank(tokens: Token[], index: number, outwards: 1 | -1): boolean {
   const isAlike = (token?: Token): boolean => isEmphasis(token) && !token!.closer === !tokens[index]!.closer;
   let [inner, outer] = [index, index];
