@@ -17,7 +17,7 @@ import type { PeopleBar } from "../sync/presence/index.ts";
 import { activateThread, threadEvents } from "./threads/anchors.ts";
 import { localCaret, PresenceTracker } from "../sync/presence/tracker.ts";
 import { hints } from "./preview/hints.ts";
-import { PreviewSwitch } from "./setup/index.ts";
+import { PreviewSwitch } from "./setup/preview.ts";
 import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "../sync/shared-text.ts";

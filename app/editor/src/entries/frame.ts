@@ -4,12 +4,11 @@ import type { EditorHandle, EditorOptions, MarginHandle, ReaderHandle, ReaderOpt
 import { deferredEditor, deferredReader, type Host, type OnEvent } from "./bridge/deferred.ts";
 import { deferredMeeting } from "./bridge/deferred-meeting.ts";
 import { loadEditor, loadReader, preloadTextCode } from "../features/page/text-code.ts";
-import { loadWriter } from "../features/comments/writer.ts";
+import { loadWriter, preloadWriter } from "../features/comments/writer.ts";
 import { installCommentFields, typedComment, writeComment } from "../features/comments/fields.ts";
 import { newCommentId } from "../features/comments/id.ts";
-import type { SignedInUser } from "../features/offline/startup.ts";
 import { lockRelease } from "../features/offline/release-lock.ts";
-import { accountsOf, clearUser, lastUser, storeUser } from "../base/session/last-user.ts";
+import { accountsOf, clearUser, lastUser, type SignedInUser, storeUser } from "../base/session/last-user.ts";
 import { EarlyText } from "./bridge/early-text.ts";
 import { wakeOnUse, wakeRestingElements } from "./bridge/resting.ts";
 import { Margin } from "../features/margin/margin.ts";
@@ -79,7 +78,7 @@ function mountReader(element: HTMLElement, options: string, onEvent: OnEvent): R
   const parsed = JSON.parse(options) as ReaderOptions;
   return deferredReader(async (emit) => {
     const { openReader } = await whenLoaded(loadReader);
-    return () => openReader(element, parsed, emit);
+    return () => openReader(element, parsed, emit, preloadWriter);
   }, hostOf(element, onEvent));
 }
 

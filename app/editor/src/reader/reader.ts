@@ -32,8 +32,9 @@ import { trackUnseenChanges } from "./comparison/unseen-changes.ts";
 /** How often a long text measures the passages that scrolling has brought near. */
 const SCROLL_LAYOUT_MS = 100;
 
-export function openReader(root: HTMLElement, options: ReaderOptions, emit: Emit): ReaderHandle {
-  return new Reader(root, options.compared === true, emit);
+/** `preloadWriter` loads the part of the editor that a suggestion's form needs. */
+export function openReader(root: HTMLElement, options: ReaderOptions, emit: Emit, preloadWriter: () => void): ReaderHandle {
+  return new Reader(root, options.compared === true, emit, preloadWriter);
 }
 
 class Reader implements ReaderHandle {
@@ -53,14 +54,14 @@ class Reader implements ReaderHandle {
   #scrollTimer: ReturnType<typeof setTimeout> | undefined;
   #lastTops = "";
 
-  constructor(root: HTMLElement, compared: boolean, emit: Emit) {
+  constructor(root: HTMLElement, compared: boolean, emit: Emit, preloadWriter: () => void) {
     this.#root = root;
     this.#emit = emit;
     const source = new TextSource(root, compared);
     this.#marks = new ThreadHighlights(root, source, emit);
     const text = new RenderedText(root, source, this.#marks, () => selectedRange() ?? this.#selection.draft);
     this.#place = new PlaceKeeper(text);
-    this.#selection = new SelectionTracker(root, source, emit);
+    this.#selection = new SelectionTracker(root, source, emit, preloadWriter);
     this.#cursor = new BlockCursor(root);
     this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));
     revealTarget();

@@ -2,7 +2,7 @@
 import type { CopyLabel, EditorOptions, Status } from "../base/contract/contract.ts";
 import { SharedText } from "./shared-text.ts";
 import { isOpen } from "./offline/memory-only.ts";
-import type { SignedInUser } from "../features/offline/startup.ts";
+import type { SignedInUser } from "../base/session/last-user.ts";
 import { listCopies } from "./offline/copies.ts";
 import { editorUrl, isDraftPath } from "./offline/urls.ts";
 

@@ -88,7 +88,7 @@ export class SharedText {
     });
     this.suggestions = new SuggestionSender({
       post: (suggested) => postSuggestions(proposal, suggested, account),
-      reanchor: async (suggested, accepted) => (await whenLoaded(() => import("../editor/suggestions/mode/index.ts"))).reanchor(this.text, suggested, accepted),
+      reanchor: async (suggested, accepted) => (await whenLoaded(() => import("./suggestions/reanchor.ts"))).reanchor(this.text, suggested, accepted),
       store: new SuggestionStore(account, proposal, () => this.#emitStatus(), label !== null),
       isTextSynced: () => this.#ledger.size === 0,
       onChange: () => this.#emitStatus(),

@@ -11,7 +11,7 @@ import { leaveHeading, leaveQuote } from "../../src/editor/typing/markers/leave-
 import { togglePending } from "../../src/editor/typing/markers/pending.ts";
 import { type Format, MARKERS } from "../../src/editor/preview/visible/spans.ts";
 import { takeBack } from "../../src/editor/typing/markers/conversions/take-back.ts";
-import { isLive } from "../../src/editor/setup/preview.ts";
+import { isLive } from "../../src/editor/basics/is-live.ts";
 import { scan } from "../../src/editor/preview/scan/scan.ts";
 import "./stopped-clock.ts";
 

@@ -7,7 +7,7 @@ import { paragraphEditing } from "../../src/editor/typing/paragraphs/editing.ts"
 import { copySelection } from "../../src/editor/clipboard/copy.ts";
 import { pasteText } from "../../src/editor/clipboard/paste-text.ts";
 import { focusTracking } from "../../src/editor/basics/focus.ts";
-import { isLive } from "../../src/editor/setup/preview.ts";
+import { isLive } from "../../src/editor/basics/is-live.ts";
 import { gridPreview } from "../../src/editor/table/preview.ts";
 import { Typist } from "./typist.ts";
 

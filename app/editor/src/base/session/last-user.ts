@@ -10,6 +10,12 @@ export interface StoredUser {
   former?: string[];
 }
 
+/** The signed-in user, as reported by every signed-in page. */
+export interface SignedInUser extends StoredUser {
+  /** Slugs of their teams that allow offline copies. */
+  teams: string[];
+}
+
 /** The fields used from `Sample` in `crates/model/src/people/sample.rs`. */
 export interface StoredSample {
   team: string;

@@ -4,7 +4,7 @@ import { Decoration, EditorView, type DecorationSet } from "@codemirror/view";
 
 import { replacedBlocks } from "../preview/blocks/blocks.ts";
 import { isRevealed } from "../basics/focus.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { analysisField } from "./state.ts";
 import { CaptionWidget, DiagramWidget } from "./widget.ts";
 

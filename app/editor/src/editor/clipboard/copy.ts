@@ -7,7 +7,7 @@ import { visibleSlice, visibleTexts } from "../preview/visible/visible-text.ts";
 import { copiedText } from "../typing/markers/selected.ts";
 import { afterItemMark, inlineMarkers, skip } from "../preview/visible/spans.ts";
 import { afterMargin, isAtEdge } from "../typing/paragraphs/lines.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { selectedGrid } from "../../markdown/table/grid.ts";
 import { selectedCells } from "../table/input.ts";
 import { copiedSource } from "./copied-source.ts";

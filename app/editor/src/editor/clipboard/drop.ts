@@ -3,7 +3,7 @@ import type { EditorState, TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
 import { cleanText } from "../basics/clean-text.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { selectsRows } from "../table/actions/insert-rows.ts";
 import { selectedGrid } from "../../markdown/table/grid.ts";
 import { isMac } from "../../base/dom/platform.ts";

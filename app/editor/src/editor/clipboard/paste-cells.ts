@@ -4,7 +4,7 @@ import { ChangeSet, EditorState, type TransactionSpec } from "@codemirror/state"
 import { markdownLanguage } from "../../markdown/syntax/language.ts";
 import { hasMarkup } from "../typing/markers/conversions/conversions.ts";
 import { hiddenMarkers } from "../typing/markers/hidden-markers.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { gridAfter } from "../table/actions/actions.ts";
 import { editRows } from "../table/actions/columns.ts";
 import { caretCell, extendRow } from "../table/caret.ts";

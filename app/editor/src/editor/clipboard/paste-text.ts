@@ -3,7 +3,7 @@ import type { EditorState, StateCommand, TransactionSpec } from "@codemirror/sta
 
 import { visibleTexts } from "../preview/visible/visible-text.ts";
 import { typedWords } from "../typing/markers/keyboard.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import type { Change } from "../../markdown/table/cells.ts";
 import { selectedGrid } from "../../markdown/table/grid.ts";
 import { gapsAroundRows, rowsAsTable } from "../table/actions/insert-rows.ts";

@@ -4,7 +4,7 @@ import { getSearchQuery, searchPanelOpen } from "@codemirror/search";
 import { type Extension, Prec } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { matchesIn } from "./matches.ts";
 
 const found = Decoration.mark({ class: "cm-found" });

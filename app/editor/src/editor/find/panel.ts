@@ -4,7 +4,7 @@ import { type Extension, Prec, type StateCommand } from "@codemirror/state";
 import { type Command, type EditorView, type KeyBinding, keymap, ViewPlugin } from "@codemirror/view";
 
 import { visibleSlice } from "../preview/visible/visible-text.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { findMatch, replaceAllMatches, replaceMatch } from "./commands.ts";
 import { matchHighlights } from "./highlights.ts";
 

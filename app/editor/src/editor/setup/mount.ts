@@ -9,7 +9,7 @@ import { textEditing } from "../basics/text-editing.ts";
 import { typeOverLines } from "../typing/type-over.ts";
 import { undoSteps } from "../../sync/undo/undo-steps.ts";
 import { plugins } from "./plugins/index.ts";
-import { PreviewSwitch } from "./index.ts";
+import { PreviewSwitch } from "./preview.ts";
 import { activeThread } from "../threads/anchors.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { adoptStyles } from "../../base/dom/style-sheet.ts";

@@ -1,5 +1,5 @@
 /** The live preview extension, and the source view that the user can switch to. */
-import { Compartment, Facet, type Extension } from "@codemirror/state";
+import { Compartment, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
 import { gridPreview } from "../table/preview.ts";
@@ -10,13 +10,11 @@ import { htmlComments } from "../preview/html-comments/comments.ts";
 import { blockMouseSelection } from "../basics/mouse-selection.ts";
 import { flowingParagraphs } from "../preview/inline/flow.ts";
 import { focusTracking } from "../basics/focus.ts";
+import { isLive } from "../basics/is-live.ts";
 import { inlinePreview } from "../preview/inline/inline.ts";
 import { openLinks } from "../preview/open-link.ts";
 import { prompts } from "../preview/html-comments/prompts.ts";
 import { previewStyle } from "../preview/style.ts";
-
-/** Whether the live preview is on. */
-export const isLive = Facet.define<true, boolean>({ combine: (given) => given.length > 0 });
 
 const live: Extension = [
   isLive.of(true),

@@ -9,7 +9,7 @@ import { isStyled } from "../../markdown/highlight/long-lines.ts";
 import type { TextRange } from "../../markdown/elements/text-ranges.ts";
 import { type Kind, markersOf, type Span, spansIn, unescaped } from "../preview/visible/spans.ts";
 import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import { firstTableIn } from "../../markdown/table/whole-table.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { drawPicture, picturesInText } from "./pictures.ts";

@@ -5,7 +5,7 @@ import type * as Y from "yjs";
 
 import { decodePosition, encodePosition } from "../../sync/positions/relative-position.ts";
 import type { TextRange } from "../../markdown/elements/text-ranges.ts";
-import { isLive } from "../setup/preview.ts";
+import { isLive } from "../basics/is-live.ts";
 import type { PassageOrigin, Place, Surroundings } from "../../base/contract/origin.ts";
 
 export function editorOrigin(view: EditorView, text: Y.Text): PassageOrigin {

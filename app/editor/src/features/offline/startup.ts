@@ -1,18 +1,12 @@
 /** Offline housekeeping after page load: removes copies that are no longer allowed and registers the service worker. */
 import type { EditorOptions } from "../../base/contract/contract.ts";
 import type { FieldDrafts } from "../../sync/offline/field-drafts.ts";
-import { accountsOf, playableBy, type StoredUser } from "../../base/session/last-user.ts";
+import { accountsOf, playableBy, type SignedInUser } from "../../base/session/last-user.ts";
 import { removeUnreadable } from "./lost-access.ts";
 import { countUnsentChanges } from "../../sync/offline/store.ts";
 import { runWhenIdle } from "../../base/dom/idle.ts";
 import { removeOtherTeams, removeOtherAccounts } from "../../sync/offline/copies.ts";
 import { whenLoaded } from "../../base/net/chunks.ts";
-
-/** The signed-in user, as reported by every signed-in page. */
-export interface SignedInUser extends StoredUser {
-  /** Slugs of their teams that allow offline copies. */
-  teams: string[];
-}
 
 /** Runs after the page has loaded. Resolves once disallowed copies are removed. */
 export async function prepareOffline(user: SignedInUser, drafts: FieldDrafts): Promise<void> {

@@ -1,6 +1,5 @@
 /** Follows the selected passage of a rendered text: reports it, shows its toolbar and starts threads on it. */
 import type { Emit } from "../../base/contract/contract.ts";
-import { preloadWriter } from "../../features/comments/writer.ts";
 import { mayCompose } from "../../embeds/passage/actions.ts";
 import { copyLink } from "../../embeds/passage/copy.ts";
 import type { Passage } from "../../embeds/passage/link.ts";
@@ -31,6 +30,7 @@ export class SelectionTracker {
   readonly #root: HTMLElement;
   readonly #source: TextSource;
   readonly #emit: Emit;
+  readonly #preloadWriter: () => void;
   readonly #toolbar: SelectionToolbar;
   readonly #unwatch: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,10 +39,11 @@ export class SelectionTracker {
   /** What the open form is about. It is highlighted, because focusing the form clears the selection. */
   #draft: Range | null = null;
 
-  constructor(root: HTMLElement, source: TextSource, emit: Emit) {
+  constructor(root: HTMLElement, source: TextSource, emit: Emit, preloadWriter: () => void) {
     this.#root = root;
     this.#source = source;
     this.#emit = emit;
+    this.#preloadWriter = preloadWriter;
     this.#toolbar = new SelectionToolbar(root, () => this.#returnToText());
     this.#unwatch = watchComposer({ onFocus: this.#onComposerFocus, onClose: this.#onComposerClose });
     document.addEventListener("selectionchange", this.#onChange);
@@ -97,7 +98,7 @@ export class SelectionTracker {
     this.#report(selected);
     if (!selected) return this.#toolbar.hide();
     // A suggestion's form cannot show the passage without that code.
-    if (mayCompose(this.#root, true)) preloadWriter();
+    if (mayCompose(this.#root, true)) this.#preloadWriter();
     this.#toolbar.show(selected.range, {
       canComment: true,
       canSuggest: !selected.passage.old,

@@ -4,9 +4,8 @@
  */
 import { actingAs } from "../../base/net/acting.ts";
 import { rpc } from "../../base/net/rpc.ts";
-import { playableBy } from "../../base/session/last-user.ts";
+import { playableBy, type SignedInUser } from "../../base/session/last-user.ts";
 import { persistOnce } from "./persistence.ts";
-import type { SignedInUser } from "../../features/offline/startup.ts";
 
 const DEBOUNCE_MS = 400;
 const RETRY_MS = 5_000;

@@ -13,7 +13,7 @@ import { componentLine, appendToBlock, relabelEdits, renameEdits, formatEdits, t
 import { toDiagnostics } from "../../../src/editor/architecture/diagnostics.ts";
 import { diagramDecorations } from "../../../src/editor/architecture/decorations.ts";
 import { countMarks } from "../../../src/editor/architecture/widget.ts";
-import { isLive } from "../../../src/editor/setup/preview.ts";
+import { isLive } from "../../../src/editor/basics/is-live.ts";
 
 const MARK: Finding = { from: 0, to: 1, severity: "error", says: "“db” runs once.", rule: "F101", key: "F101 component db", acceptable: true, answers: [], instead: null };
 const QUESTION: Finding = { ...MARK, severity: "note", acceptable: false, answers: [["One", "replicas 1"], ["Several", "replicas 2"]] };

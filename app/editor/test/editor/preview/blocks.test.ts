@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { markdownLanguage } from "../../../src/markdown/syntax/language.ts";
 import { setFocused } from "../../../src/editor/basics/focus.ts";
-import { PreviewSwitch } from "../../../src/editor/setup/index.ts";
+import { PreviewSwitch } from "../../../src/editor/setup/preview.ts";
 import { threadAnchors, type ThreadAnchor } from "../../../src/editor/threads/anchors.ts";
 import { random } from "../../support/random.ts";
 import "../../support/stopped-clock.ts";

@@ -8,7 +8,7 @@ import { promptText } from "../../../src/markdown/elements/comments.ts";
 import { markdownLanguage } from "../../../src/markdown/syntax/language.ts";
 import { commentsIn, definitionRuns } from "../../../src/editor/preview/html-comments/comments.ts";
 import { setFocused } from "../../../src/editor/basics/focus.ts";
-import { PreviewSwitch } from "../../../src/editor/setup/index.ts";
+import { PreviewSwitch } from "../../../src/editor/setup/preview.ts";
 import { formerPrompt } from "../../../src/editor/preview/html-comments/prompts.ts";
 import { promptEditing } from "../../../src/editor/typing/prompt-editing.ts";
 import { random } from "../../support/random.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ChangeSet, Text } from "@codemirror/state";
 
-import { isLive } from "../../../src/editor/setup/preview.ts";
+import { isLive } from "../../../src/editor/basics/is-live.ts";
 import { formattedSuggestions, runsOf, widen } from "../../../src/editor/suggestions/formatted.ts";
 import { editsOf } from "../../../src/sync/suggestions/edits.ts";
 import { formatAt } from "../../../src/editor/suggestions/widget.ts";

@@ -14,7 +14,8 @@ import { openSuggestions, SuggestionMarks } from "../../../src/editor/suggestion
 import { followUpId } from "../../../src/sync/suggestions/follow-up.ts";
 import type { SuggestedTextWidget } from "../../../src/editor/suggestions/widget.ts";
 import { overlayField } from "../../../src/editor/suggestions/mode/field.ts";
-import { reanchor, SuggestingMode } from "../../../src/editor/suggestions/mode/index.ts";
+import { reanchor } from "../../../src/sync/suggestions/reanchor.ts";
+import { SuggestingMode } from "../../../src/editor/suggestions/mode/index.ts";
 import { ThreadMarks } from "../../../src/editor/threads/marks.ts";
 import { setUp } from "../../support/sender-fixture.ts";
 

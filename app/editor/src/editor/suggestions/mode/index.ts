@@ -16,8 +16,6 @@ import { adoptDrafts, markConfirmed, applyDecisions, emptyOverlay, markSent, rem
 import { keepHistory, restoreHistory, suggestionHistory } from "./history.ts";
 import { ownMarks } from "./own-marks.ts";
 
-export { reanchor } from "../../../sync/suggestions/reanchor.ts";
-
 /** An acceptance can be reported before its edit arrives. Waiting for the edit keeps the screen from flickering. */
 const GRACE_MS = 1_500;
 

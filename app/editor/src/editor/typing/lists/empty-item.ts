@@ -15,7 +15,7 @@ import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
 import { fenceAt } from "../markers/edges/fence.ts";
 import { blankBetween } from "../paragraphs/gaps.ts";
 import { blockOf, isBlank, isParagraph, neighbour } from "../paragraphs/lines.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { parseList } from "./items.ts";
 
 const ITEM = /^[\s>]*(?:[-+*]|\d{1,9}[.)]) /;

@@ -14,7 +14,7 @@ import { EditorView } from "@codemirror/view";
 
 import { difference } from "../../../sync/positions/difference.ts";
 import { observeComposition } from "../../basics/input-method.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { isUserEdit } from "./guard.ts";
 import { pendingFormats, setPending } from "./pending.ts";
 import { escapesIn, hiddenSpans, lineMarks, markersOf } from "../../preview/visible/spans.ts";

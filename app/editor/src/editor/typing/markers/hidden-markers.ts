@@ -21,7 +21,7 @@ import { EditorView, type KeyBinding, keymap } from "@codemirror/view";
 
 import { isVerbatim } from "../../../markdown/elements/verbatim.ts";
 import { staysHidden } from "../../preview/scan/piece.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { SHORTCUTS } from "../../../base/keys/registry.ts";
 import { passageRange } from "../../threads/selection.ts";
 import { keepAsTyped } from "./escapes/as-typed.ts";

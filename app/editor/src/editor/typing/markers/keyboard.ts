@@ -4,7 +4,7 @@ import { type ChangeSet, EditorState, type Extension, type StateCommand, type Tr
 
 import { markdownLanguage } from "../../../markdown/syntax/language.ts";
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { conversionsAt } from "./conversions/conversions.ts";
 import { hiddenMarkers } from "./hidden-markers.ts";
 

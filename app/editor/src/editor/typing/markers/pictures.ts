@@ -16,7 +16,7 @@ import { parsePicture } from "../../../markdown/elements/picture.ts";
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
 import { lookupsOf } from "../../preview/lookups.ts";
 import { staysHidden } from "../../preview/scan/piece.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 
 /** Whether a node can be drawn as a picture. Only the source has labels for hidden characters. */
 function isDrawable(state: EditorState, node: SyntaxNode): boolean {

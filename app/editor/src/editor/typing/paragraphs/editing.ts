@@ -2,7 +2,7 @@
 import { type Extension, Prec } from "@codemirror/state";
 import { type KeyBinding, keymap } from "@codemirror/view";
 
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { paragraphStarts, startParagraph } from "./enter.ts";
 import { paragraphGaps } from "./gaps.ts";
 import { hasAddedLine, joinLines, leaveItem } from "./join.ts";

@@ -4,7 +4,7 @@ import type { SyntaxNode } from "@lezer/common";
 
 import { observeComposition } from "../../basics/input-method.ts";
 import { unescaped } from "../../preview/visible/spans.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { blockOf, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 
 /** A line that may still become a list item, an underline or the second row of a table. */

@@ -4,7 +4,7 @@ import { type ChangeSpec, EditorState } from "@codemirror/state";
 
 import { textBlockAt } from "../../../markdown/elements/text-ranges.ts";
 import { isUserEdit } from "../markers/guard.ts";
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { afterMargin, isParagraph, marginOf } from "./lines.ts";
 
 export const joinLaterLines = EditorState.transactionFilter.of((tr) => {

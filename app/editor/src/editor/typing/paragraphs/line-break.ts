@@ -1,7 +1,7 @@
 /** Shift Enter breaks a line inside its paragraph. The break is two spaces, which the caret stays in front of. */
 import { type ChangeSpec, EditorState, type Line, type StateCommand } from "@codemirror/state";
 
-import { isLive } from "../../setup/preview.ts";
+import { isLive } from "../../basics/is-live.ts";
 import { startParagraph } from "./enter.ts";
 import { afterMargin, blockOf, HARD_BREAK, isAtEdge, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 

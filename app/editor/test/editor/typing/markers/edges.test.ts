@@ -16,7 +16,7 @@ import { leaveEdge } from "../../../../src/editor/typing/markers/edges/guard.ts"
 import { paragraphEditing } from "../../../../src/editor/typing/paragraphs/editing.ts";
 import { copySelection } from "../../../../src/editor/clipboard/copy.ts";
 import { pasteText } from "../../../../src/editor/clipboard/paste-text.ts";
-import { isLive } from "../../../../src/editor/setup/preview.ts";
+import { isLive } from "../../../../src/editor/basics/is-live.ts";
 import { gridPreview } from "../../../../src/editor/table/preview.ts";
 import { random } from "../../../support/random.ts";
 import { Typist } from "../../../support/typist.ts";

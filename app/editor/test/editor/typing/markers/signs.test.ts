@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { markerOvertype } from "../../../../src/editor/typing/lists/overtype.ts";
 import { hasMarkup } from "../../../../src/editor/typing/markers/conversions/conversions.ts";
 import { takeBack } from "../../../../src/editor/typing/markers/conversions/take-back.ts";
-import { isLive } from "../../../../src/editor/setup/preview.ts";
+import { isLive } from "../../../../src/editor/basics/is-live.ts";
 import { Typist } from "../../../support/typist.ts";
 
 const open = (marked = "^"): Typist => new Typist(marked, [isLive.of(true), markerOvertype]);

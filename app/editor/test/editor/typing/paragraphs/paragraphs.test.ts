@@ -12,7 +12,7 @@ import { startParagraph } from "../../../../src/editor/typing/paragraphs/enter.t
 import { roomForComposing } from "../../../../src/editor/typing/paragraphs/gaps.ts";
 import { joinLines, leaveItem } from "../../../../src/editor/typing/paragraphs/join.ts";
 import { breakLineVisibly } from "../../../../src/editor/typing/paragraphs/line-break.ts";
-import { isLive } from "../../../../src/editor/setup/preview.ts";
+import { isLive } from "../../../../src/editor/basics/is-live.ts";
 import { random } from "../../../support/random.ts";
 import { Typist } from "../../../support/typist.ts";
 

@@ -5,7 +5,7 @@ import { Decoration, type DecorationSet, EditorView, type KeyBinding, keymap } f
 
 import { observeComposition } from "../../../basics/input-method.ts";
 import { emptyItems } from "../../lists/empty-item.ts";
-import { isLive } from "../../../setup/preview.ts";
+import { isLive } from "../../../basics/is-live.ts";
 import { isComposing } from "../composition.ts";
 import { contentStart, FILLER, fenceAt } from "./fence.ts";
 import { guardEdges, leaveEdge } from "./guard.ts";

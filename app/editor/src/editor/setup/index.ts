@@ -1,1 +1,0 @@
-export { PreviewSwitch } from "./preview.ts";
