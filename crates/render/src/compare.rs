@@ -7,13 +7,14 @@ use std::fmt::Write as _;
 use model::diff::{ChangedSection, Comparison, DiffMode};
 
 use self::plan::Change;
-use super::sections::{Scanner, scan, wordings};
-use super::targets::Targets;
-use super::threads::side_by_side;
-use super::tree::Block;
-use super::utf16::Utf16Offsets;
-use super::write::{HeadingStyle, Purpose, Writer};
-use super::{escape, sanitise, unseen};
+use crate::hidden::unseen;
+use crate::html::write::{HeadingStyle, Purpose, Writer};
+use crate::html::{escape, sanitise};
+use crate::links::targets::Targets;
+use crate::structure::sections::{Scanner, scan, wordings};
+use crate::threads::side_by_side;
+use crate::tree::Block;
+use crate::utf16::Utf16Offsets;
 
 mod addresses;
 mod align;

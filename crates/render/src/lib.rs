@@ -3,8 +3,7 @@
 //!
 //! Rendering or comparing a 1 MB text takes up to about 100 ms of CPU, so the service does both through `run_cpu`.
 //!
-//! A text is parsed into a [`tree`], written as HTML ([`write`]) and finally sanitised ([`sanitise`]). A diff aligns two trees
-//! ([`compare`]).
+//! A text is read ([`parse`]) into a [`tree`], which is written and sanitised ([`html`]). A diff aligns two trees ([`compare`]).
 
 use std::collections::BTreeSet;
 
@@ -13,79 +12,56 @@ pub use model::diff::DiffMode;
 use model::picture::PictureMap;
 use model::section::{Heading, Section};
 
-use self::write::Purpose;
+use self::changes::{diff, edits};
+use self::drawings::diagrams;
+use self::hidden::unseen;
+use self::html::sanitise;
+use self::html::write::{self, Purpose};
+use self::links::{glossary, references};
+use self::structure::{outline, sections, title, words};
 
-pub mod architectures;
-mod autolink;
+mod changes;
 mod compare;
-mod content_hash;
-pub mod csv;
-pub mod decision_chart;
-mod diagrams;
-mod diff;
-mod edit_words;
-mod edits;
-mod embedded;
-mod emoji;
-pub mod escape;
-pub mod evidence;
-mod first_sentence;
-pub mod front_matter;
-mod glossary;
-mod heading_id;
-mod help;
-mod invisible;
-mod lines;
+mod drawings;
+mod extracts;
+mod hidden;
+mod html;
 mod links;
-mod markdown;
-mod mentions;
 mod merge;
-mod model_difference;
-mod outline;
-pub mod passages;
-mod plain;
-mod prompt;
-mod pull_request;
-mod raw;
-mod references;
-mod rewording;
-pub mod rich_text;
-mod sanitise;
-pub mod search;
-mod sections;
-mod slugs;
-mod targets;
-mod text_map;
+mod parse;
+mod structure;
 mod threads;
-mod title;
 mod tree;
-mod unseen;
 mod utf16;
-mod words;
-mod write;
 
+pub use changes::diff::{Hunk, likeness, unified_diff};
+pub use changes::edit_words::EditWords;
+pub use changes::passages;
+pub use changes::rewording::{ChangedWords, Rewording, WordChange, sentence_ranges};
+pub use changes::text_map::TextMap;
 pub use compare::excerpt::Excerpt;
-pub use content_hash::content_hash;
-pub use diagrams::model_picture::draw_unchanged_model;
-pub use diagrams::{Diagrams, mermaid_parts, mermaid_sources};
-pub use diff::{Hunk, likeness, unified_diff};
-pub use edit_words::EditWords;
-pub use first_sentence::first_sentence;
-pub use help::HelpPictures;
-pub use invisible::{InvisibleRun, invisible_runs};
-pub use lines::{Line, LineKind, plain_lines};
-pub use mentions::{link_mentions, strip_mentions};
+pub use drawings::diagrams::model_picture::draw_unchanged_model;
+pub use drawings::diagrams::{Diagrams, mermaid_parts, mermaid_sources};
+pub use drawings::model_difference::ModelDifference;
+pub use drawings::{architectures, decision_chart};
+pub use extracts::first_sentence::first_sentence;
+pub use extracts::lines::{Line, LineKind, plain_lines};
+pub use extracts::plain::strip_markup;
+pub use extracts::{csv, rich_text, search};
+pub use hidden::invisible::{InvisibleRun, invisible_runs};
+pub use html::escape;
+pub use links::evidence;
+pub use links::help::HelpPictures;
+pub use links::mentions::{link_mentions, strip_mentions};
+pub use links::pull_request::named_designs;
+pub use links::references::References;
+pub use links::targets::Targets;
 pub use merge::{MergedText, TextConflict};
-pub use model_difference::ModelDifference;
-pub use outline::OutlineSection;
-pub use plain::strip_markup;
-pub use prompt::without_prompts;
-pub use pull_request::named_designs;
-pub use references::References;
-pub use rewording::{ChangedWords, Rewording, WordChange, sentence_ranges};
-pub use targets::Targets;
-pub use text_map::TextMap;
-pub use title::is_slug;
+pub use parse::front_matter;
+pub use parse::prompt::without_prompts;
+pub use structure::content_hash::content_hash;
+pub use structure::outline::OutlineSection;
+pub use structure::title::is_slug;
 
 /// A rendered text.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,11 +7,12 @@ use std::sync::{Arc, LazyLock};
 use model::section::Heading;
 use pulldown_cmark::{Alignment, Event};
 
-use super::markdown::Events;
-use super::targets::Targets;
+use crate::links::targets::Targets;
+use crate::parse::markdown::Events;
 
 mod aliases;
 mod builder;
+pub mod emoji;
 mod front_matter;
 mod headings;
 mod html;

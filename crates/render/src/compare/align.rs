@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::fingerprint;
 use super::similarity::{Overlap, WordHashes};
-use crate::diff;
+use crate::changes::diff;
 use crate::tree::{Block, BlockKind};
 
 mod in_place;

@@ -2,8 +2,8 @@
 
 use super::plan::{Change, Inside};
 use super::{DiffSide, DiffWriter, structure};
+use crate::html::write::HeadingStyle;
 use crate::tree::{Block, BlockKind};
-use crate::write::HeadingStyle;
 
 impl DiffWriter<'_, '_> {
     pub(super) fn write_changes(&mut self, changes: &[Change<'_>]) {

@@ -3,9 +3,9 @@
 use std::slice::from_ref;
 
 use super::{DiffSide, DiffWriter};
-use crate::diagrams::change::DiagramChange;
-use crate::diagrams::drawing::Drawing;
-use crate::diagrams::part::json_attribute;
+use crate::drawings::diagrams::change::DiagramChange;
+use crate::drawings::diagrams::drawing::Drawing;
+use crate::drawings::diagrams::part::json_attribute;
 use crate::tree::Block;
 
 impl DiffWriter<'_, '_> {

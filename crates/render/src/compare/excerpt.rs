@@ -8,9 +8,9 @@ use self::nearby::FreeChanges;
 use self::pairs::Pairs;
 use self::pieces::{Compared, Content, Piece, Role};
 use self::units::{Selection, Units};
-use crate::diagrams::Diagrams;
-use crate::diff::{Hunk, trimmed};
-use crate::targets::Targets;
+use crate::changes::diff::{Hunk, trimmed};
+use crate::drawings::diagrams::Diagrams;
+use crate::links::targets::Targets;
 use crate::tree;
 use crate::utf16::Utf16Offsets;
 

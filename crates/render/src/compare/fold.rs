@@ -2,7 +2,7 @@
 
 use super::DiffWriter;
 use super::plan::Change;
-use crate::escape;
+use crate::html::escape;
 use crate::tree::Block;
 
 mod summary;

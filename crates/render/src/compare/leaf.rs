@@ -6,7 +6,7 @@ use super::addresses::AddressChange;
 use super::tokens::Token;
 use super::word_diff::{Aside, Fate, LineEnds, WordDiff};
 use super::{DiffSide, DiffWriter, tokens};
-use crate::escape;
+use crate::html::escape;
 use crate::tree::{Block, BlockAnchor, BlockKind, InlineMark};
 
 /// A word diff, and how much of it is written.

@@ -5,8 +5,8 @@ use std::collections::HashMap;
 use model::diff::{ChangedSection, SectionChange};
 use sha2::{Digest, Sha256};
 
-use crate::diff;
-use crate::sections::Wording;
+use crate::changes::diff;
+use crate::structure::sections::Wording;
 
 /// Returns the changed sections in the order of the new text, with removed sections at their old position.
 pub fn changed(old: &[Wording<'_>], new: &[Wording<'_>]) -> Vec<ChangedSection> {

@@ -5,9 +5,11 @@ use std::fmt::Write as _;
 use std::ops::Range;
 
 use super::DiffSide;
-use crate::diff::Hunk;
+use crate::Targets;
+use crate::changes::diff;
+use crate::changes::diff::Hunk;
+use crate::html::{escape, sanitise};
 use crate::utf16::Utf16Offsets;
-use crate::{Targets, diff, escape, sanitise};
 
 /// Unchanged lines shown around a change.
 const CONTEXT: usize = 3;

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::align::Step;
 use super::plan::{Change, Inside};
 use super::{align, columns, plan};
-use crate::diff::Hunk;
+use crate::changes::diff::Hunk;
 use crate::tree;
 use crate::tree::{Block, BlockKind};
 

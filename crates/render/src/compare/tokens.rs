@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::diff;
+use crate::changes::diff;
 use crate::tree::{Block, Inline, InlineMark, Run, TextSpan};
 
 /// A word, a separator, or another inline element.

@@ -5,8 +5,8 @@ use std::ops::Range;
 use super::addresses;
 use super::addresses::AddressChange;
 use super::tokens::{Key, Token};
-use crate::diff;
-use crate::diff::Hunk;
+use crate::changes::diff;
+use crate::changes::diff::Hunk;
 use crate::tree::InlineMark;
 
 /// Blocks with more changes than this are unreadable word by word, so their old and new text are shown whole.

@@ -7,8 +7,8 @@ use super::columns::Columns;
 use super::html_tables::has_table;
 use super::units::{Kind, Unit, is_indentation};
 use super::{BASE, MINE, THEIRS, winner};
-use crate::diff;
-use crate::raw::{self, Piece};
+use crate::changes::diff;
+use crate::parse::raw::{self, Piece};
 
 /// A row with the edits of both sides.
 #[derive(Debug)]

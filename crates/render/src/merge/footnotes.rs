@@ -7,7 +7,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Tag};
 
 use super::labels::in_brackets;
-use crate::markdown::Events;
+use crate::parse::markdown::Events;
 
 /// How much of the line before a citation tells where the citation stands.
 const PLACE_BYTES: usize = 60;

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use pulldown_cmark::Event;
 
-use crate::markdown::Events;
-use crate::raw::{self, Piece, Tag};
+use crate::parse::markdown::Events;
+use crate::parse::raw::{self, Piece, Tag};
 
 /// No table has more columns or rows under one cell.
 const MAX_SPAN: usize = 200;

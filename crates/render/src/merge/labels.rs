@@ -6,7 +6,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, Tag};
 
 use super::units::Unit;
-use crate::markdown::Events;
+use crate::parse::markdown::Events;
 
 /// A footnote's label starts with `^`.
 #[derive(Default)]

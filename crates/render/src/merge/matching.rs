@@ -8,7 +8,7 @@ use unicode_segmentation::UnicodeSegmentation;
 use super::Texts;
 use super::units::{Kind, Unit};
 use super::words::{Words, hash};
-use crate::diff;
+use crate::changes::diff;
 
 /// The share of common words from which a unit counts as edited, if it is still in its place.
 pub const SIMILAR_IN_PLACE: f32 = 0.4;

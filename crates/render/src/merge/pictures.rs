@@ -6,7 +6,7 @@ use std::ops::Range;
 use model::picture::PictureMap;
 
 use super::units::Unit;
-use crate::sections::{picture_keys, picture_places};
+use crate::structure::sections::{picture_keys, picture_places};
 
 /// Returns where a text has the `replaced` pictures that `base` had and the `other` text lacks, in order.
 pub fn find_dropped(text: &str, replaced: &PictureMap, base: &str, other: &str) -> Vec<Range<usize>> {

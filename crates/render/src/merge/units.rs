@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::cells;
 use super::html_tables::{HtmlCell, HtmlTable};
-use crate::front_matter;
+use crate::parse::front_matter;
 
 mod sentences;
 mod stretches;

@@ -6,8 +6,8 @@ use model::section::{ANY_HEADING, is_legible};
 use regex::{Captures, Regex};
 
 use super::{Inline, InlineMark, Run};
-use crate::markdown::heading_name;
-use crate::unseen::maths;
+use crate::hidden::unseen::maths;
+use crate::parse::markdown::heading_name;
 
 /// A command or a brace.
 static COMMAND: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"(?s)\\([a-zA-Z]+|.)|[{}]").expect("the pattern is valid"));

@@ -10,9 +10,11 @@ use super::html::OpenTags;
 use super::marks::MarkStack;
 use super::markup::Markup;
 use super::{Align, Block, BlockAnchor, BlockKind, Element, Inline, Picture, SectionStart, TableRole, Tree, headings};
-use crate::markdown::{Events, heading_name, plain_text};
-use crate::targets::Targets;
-use crate::{autolink, emoji, markdown, references};
+use crate::links::targets::Targets;
+use crate::links::{autolink, references};
+use crate::parse::markdown;
+use crate::parse::markdown::{Events, heading_name, plain_text};
+use crate::tree::emoji;
 
 /// Deeper quotations and lists are flattened. Readers see no difference, and 100,000 levels would overflow the stack.
 const MAX_DEPTH: usize = 40;

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::builder::{Builder, OpenedBy};
 use super::{Align, BlockKind, InlineMark, TableRole};
-use crate::diff::trimmed;
-use crate::front_matter::{Entry, FrontMatter, is_block_scalar};
+use crate::changes::diff::trimmed;
+use crate::parse::front_matter::{Entry, FrontMatter, is_block_scalar};
 
 impl Builder<'_> {
     pub(super) fn front_matter(&mut self, matter: &FrontMatter) {

@@ -3,8 +3,8 @@
 use model::section::{Heading, is_legible};
 
 use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, aliases};
-use crate::markdown::heading_name;
-use crate::slugs::Slugs;
+use crate::parse::markdown::heading_name;
+use crate::structure::slugs::Slugs;
 
 /// What a block that starts a section says about the section.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,7 +42,11 @@ fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Headin
                 section.aliases = aliases.into_iter().filter(|alias| *alias != section.name).collect();
             }
             section.anchor = slugs.next(&section.name, section.id.as_deref());
-            outline.push(Heading { level: section.level, text: crate::emoji::in_words(&section.name), anchor: section.anchor.clone() });
+            outline.push(Heading {
+                level: section.level,
+                text: crate::tree::emoji::in_words(&section.name),
+                anchor: section.anchor.clone(),
+            });
         }
         collect(&mut block.blocks, slugs, outline);
     }

@@ -8,7 +8,7 @@ use self::open_tags::Place;
 use super::builder::Builder;
 use super::markup::Markup;
 use super::{Block, BlockKind, Inline, InlineMark, TextSpan};
-use crate::raw::{self, Piece, Tag};
+use crate::parse::raw::{self, Piece, Tag};
 
 mod blocks;
 mod inline;

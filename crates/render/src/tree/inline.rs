@@ -9,7 +9,8 @@ use pulldown_cmark::{CowStr, Event, Tag};
 
 use super::builder::{Builder, Opened};
 use super::{Align, Block, BlockKind, Inline, InlineMark, Picture, Run, TextSpan, picture_size};
-use crate::{embedded, links};
+use crate::links::allowed;
+use crate::parse::embedded;
 
 impl<'a> Builder<'a> {
     pub(super) fn inline(&mut self, event: Event<'a>, span: Range<usize>) {
@@ -69,8 +70,8 @@ impl<'a> Builder<'a> {
         }
         // A `data:` URL is long and means nothing to a reader.
         let address = if address.starts_with("data:") { super::UNSHOWN } else { address };
-        let mark = match links::href(address) {
-            Some(href) if links::is_remote(&href) && !self.marks.in_link() => {
+        let mark = match allowed::href(address) {
+            Some(href) if allowed::is_remote(&href) && !self.marks.in_link() => {
                 InlineMark::Link { href: href.into(), title: title.into(), image: true }
             }
             _ => InlineMark::Image(address.into()),

@@ -3,7 +3,7 @@
 use model::picture::{PictureFormat, PictureName};
 
 use super::Picture;
-use crate::raw::Tag;
+use crate::parse::raw::Tag;
 
 /// No picture is shown larger, in pixels.
 const MAX_SIDE: u32 = 10_000;

@@ -1,4 +1,4 @@
-/** Case and accent folding for search. `crates/render/src/search/fold.rs` does the same, and both share test cases. */
+/** Case and accent folding for search. `crates/render/src/extracts/search/fold.rs` does the same, and both share test cases. */
 
 /** Accents, and the vowels of Hebrew and Arabic. */
 const ACCENTS = /[\u0300-\u036f\u05b0-\u05bd\u064b-\u0652]/g;

@@ -1,4 +1,4 @@
-/** Finds where a link to `#fragment` leads in a text, by the rules of `crates/render/src/slugs.rs` and `link-targets.ts`. */
+/** Finds where a link to `#fragment` leads in a text, by the rules of `crates/render/src/structure/slugs.rs` and `link-targets.ts`. */
 import { findHeadings } from "./headings.ts";
 import { byAnchor, decode, formerSlug, slug } from "./fragments.ts";
 import { HEADING_ID } from "./heading-id.ts";

@@ -1,6 +1,6 @@
 /** The part of an address after its `#`. */
 
-/** Returns the anchor of a heading with these words, by the rule of `crates/render/src/slugs.rs`. */
+/** Returns the anchor of a heading with these words, by the rule of `crates/render/src/structure/slugs.rs`. */
 export function slug(words: string): string {
   return words
     .toLowerCase()

@@ -5,7 +5,7 @@ import type { Identity, Sign } from "../../embeds/diagrams/shapes.ts";
 export const PART = ".diagram-part";
 const LAYER = ".diagram-parts";
 
-/** As `crates/render/src/diagrams/part.rs` writes it. Ranges are UTF-16 offsets of the source. */
+/** As `crates/render/src/drawings/diagrams/part.rs` writes it. Ranges are UTF-16 offsets of the source. */
 export interface Part extends Identity {
   name: string;
   span: [number, number];

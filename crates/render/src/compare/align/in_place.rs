@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::Matching;
+use crate::changes::diff::Hunk;
 use crate::compare::similarity::Sieve;
-use crate::diff::Hunk;
 use crate::tree::BlockKind;
 
 /// How many blocks are matched by similarity at a time, since each is compared with every other.

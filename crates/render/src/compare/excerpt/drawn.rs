@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::Excerpt;
-use crate::diagrams::Diagrams;
-use crate::diagrams::change::{DiagramChange, Line, compare_names};
-use crate::diagrams::drawing::Drawing;
-use crate::diff::Hunk;
+use crate::changes::diff::Hunk;
+use crate::drawings::diagrams::Diagrams;
+use crate::drawings::diagrams::change::{DiagramChange, Line, compare_names};
+use crate::drawings::diagrams::drawing::Drawing;
 
 /// More would bury the answer on the card.
 const MAX_LINES: usize = 6;

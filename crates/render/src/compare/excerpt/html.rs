@@ -7,9 +7,9 @@ use super::pieces::{Content, Piece, Role};
 use crate::compare::addresses::AddressChange;
 use crate::compare::tokens;
 use crate::compare::tokens::{Key, Token};
+use crate::html::write::{HeadingStyle, Writer};
+use crate::html::{escape, sanitise};
 use crate::tree::{Inline, InlineMark};
-use crate::write::{HeadingStyle, Writer};
-use crate::{escape, sanitise};
 
 /// A longer address or description of a picture is cut, because it would fill the card.
 const MAX_DETAIL_BYTES: usize = 200;

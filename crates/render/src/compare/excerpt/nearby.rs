@@ -8,7 +8,7 @@ use super::pairs::Pairs;
 use super::pieces::Compared;
 use super::units::{MAX_UNITS, Units};
 use super::{cut, html};
-use crate::diff::Hunk;
+use crate::changes::diff::Hunk;
 
 /// More would bury the answer on the card.
 const MAX_BLOCKS: usize = 3;

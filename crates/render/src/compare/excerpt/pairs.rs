@@ -3,8 +3,8 @@
 use std::ops::Range;
 use std::slice::from_ref;
 
+use crate::changes::diff::Hunk;
 use crate::compare::plan::{self, Change, Inside};
-use crate::diff::Hunk;
 use crate::tree::{Block, BlockKind};
 
 /// Some new blocks and where they come from, as byte ranges.

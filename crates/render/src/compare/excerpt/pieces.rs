@@ -3,12 +3,12 @@
 use std::ops::Range;
 use std::slice::from_ref;
 
+use crate::changes::diff::Hunk;
 use crate::compare::addresses::AddressChange;
 use crate::compare::similarity::{MIN_SIMILARITY, WordHashes};
 use crate::compare::tokens::Token;
 use crate::compare::word_diff::{Aside, Fate, LineEnds, WordDiff};
 use crate::compare::{structure, tokens};
-use crate::diff::Hunk;
 use crate::tree::Block;
 
 /// Stands between two cells of a row.

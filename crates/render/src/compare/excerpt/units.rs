@@ -4,11 +4,11 @@ use std::cell::OnceCell;
 use std::ops::Range;
 
 use super::pairs::Pairs;
+use crate::changes::diff::{Hunk, trimmed};
 use crate::compare::fingerprint;
 use crate::compare::similarity::WordHashes;
-use crate::diff::{Hunk, trimmed};
+use crate::hidden::unseen::ONLY_IN_SOURCE;
 use crate::tree::{Block, BlockAnchor, BlockKind, Marks};
-use crate::unseen::ONLY_IN_SOURCE;
 
 /// Of a passage over more blocks only this many are compared, which is more than an excerpt has room for.
 pub const MAX_UNITS: usize = 24;

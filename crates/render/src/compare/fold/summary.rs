@@ -1,6 +1,6 @@
 //! Says in plain words what a fold hides.
 
-use crate::emoji;
+use crate::tree::emoji;
 use crate::tree::{Block, BlockKind};
 
 /// More sections or kinds of blocks than this would not fit on the fold's line.

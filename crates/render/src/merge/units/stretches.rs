@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use super::{Kind, ListPlace, MAX_UNITS, PADDING};
-use crate::markdown::Events;
 use crate::merge::html_tables::{self, HtmlTable};
+use crate::parse::markdown::Events;
 
 /// What the lines from one offset to the next are.
 pub struct Stretch {

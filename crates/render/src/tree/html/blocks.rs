@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::raw::Tag;
-use crate::slugs;
+use crate::parse::raw::Tag;
+use crate::structure::slugs;
 use crate::tree::builder::{Builder, OpenedBy};
 use crate::tree::{Align, BlockAnchor, BlockKind, Inline};
 

@@ -3,8 +3,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::raw::Tag;
-use crate::slugs;
+use crate::parse::raw::Tag;
+use crate::structure::slugs;
 use crate::tree::builder::{Builder, Opened};
 use crate::tree::picture_size::WantedSize;
 use crate::tree::{Align, BlockKind, Inline, InlineMark, Picture, Theme};

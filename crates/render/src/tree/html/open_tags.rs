@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 use sha2::{Digest, Sha256};
 
-use crate::raw::Tag;
+use crate::parse::raw::Tag;
 
 /// A browser keeps these open beyond the end of a paragraph.
 const OUTLAST_PARAGRAPH: &str = "a b big blockquote code details em font i listing nobr pre s small strike strong tt u";

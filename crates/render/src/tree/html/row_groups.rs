@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::raw::Tag;
+use crate::parse::raw::Tag;
 use crate::tree::builder::Builder;
 
 impl Builder<'_> {

@@ -1,5 +1,5 @@
 /**
- * Folds a long HTML comment to one row, as `crates/render/src/write/comment.rs` does, and link definitions too. A fold stays open once opened,
+ * Folds a long HTML comment to one row, as `crates/render/src/html/write/comment.rs` does, and link definitions too. A fold stays open once opened,
  * so that nothing jumps when the caret leaves. A comment for a program, such as `<!-- toc -->`, shows only with the caret on its line.
  */
 import { type EditorState, type Extension, type Range, StateEffect, StateField, type Transaction } from "@codemirror/state";

@@ -1,4 +1,4 @@
-/** Sets each paragraph's direction from its first letter, as the rendered text does (`crates/render/src/write/direction.rs`). */
+/** Sets each paragraph's direction from its first letter, as the rendered text does (`crates/render/src/html/write/direction.rs`). */
 import type { SyntaxNodeRef } from "@lezer/common";
 
 import { addLineClass, type ScanContext } from "./piece.ts";

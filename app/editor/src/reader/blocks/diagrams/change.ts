@@ -12,7 +12,7 @@ import { type DrawnPart, matchParts } from "./match.ts";
 import { type DiagramActions, Pointing, SIGN_WORDS } from "./pointing.ts";
 import { drawInPlace, type ShownDiagram } from "./single.ts";
 
-/** As `crates/render/src/diagrams/change.rs` writes it. */
+/** As `crates/render/src/drawings/diagrams/change.rs` writes it. */
 interface Change {
   /** The new source with the removed parts put back. */
   source: string;

@@ -1,0 +1,117 @@
+//! The change of a Mermaid diagram, as one drawing and as a list in words.
+
+use mermaid::compare::{Fate, Union, changes};
+use serde_json::{Value, json};
+
+use super::drawing::Drawing;
+use super::part::Part;
+use crate::changes::diff;
+use crate::hidden::unseen;
+use crate::html::{escape, sanitise};
+use crate::utf16::Utf16Offsets;
+
+pub struct DiagramChange<'d> {
+    source: String,
+    /// The parts of that source.
+    drawn: Vec<Sides<'d>>,
+    pub lines: Vec<Line<'d>>,
+}
+
+/// A part before and after, and its sign if the two differ.
+#[derive(Clone, Copy)]
+pub struct Sides<'d> {
+    pub old: Option<&'d Part>,
+    new: Option<&'d Part>,
+    sign: Option<char>,
+}
+
+/// One entry of the list.
+pub struct Line<'d> {
+    pub sides: Sides<'d>,
+    /// Sanitised.
+    pub html: String,
+}
+
+impl<'d> DiagramChange<'d> {
+    /// Returns `None` unless the list is the whole difference, and no style may hide a label.
+    pub fn between(old: &'d Drawing, new: &'d Drawing) -> Option<Self> {
+        let diagram = new.diagram.as_ref()?;
+        let fates = changes(old.diagram.as_ref()?, diagram)
+            .filter(|_| !unseen::may_hide_label(&old.source) && !unseen::may_hide_label(&new.source))?;
+        let union = Union::new(&new.source, diagram, &fates)?;
+        let sides = |fate: Fate<'d>| {
+            let (was, is) = fate.sides();
+            Sides { old: was.and_then(|part| old.placed(part)), new: is.and_then(|part| new.placed(part)), sign: sign(fate) }
+        };
+        let line = |(fate, note): (Fate<'d>, &str)| {
+            let sides = sides(fate);
+            let [was, is] = [sides.old, sides.new].map(|part| part.map_or("", |part| &part.name));
+            Line { sides, html: compare_names(was, is) + note }
+        };
+        let lines = listed(&fates).into_iter().map(line).collect();
+        Some(Self { drawn: union.fates.into_iter().map(sides).collect(), source: union.source, lines })
+    }
+
+    /// Returns `Change` of `app/editor/src/reader/blocks/diagrams/change.ts`.
+    pub fn to_json(&self, old_units: &Utf16Offsets<'_>, new_units: &Utf16Offsets<'_>) -> Value {
+        let part = |Sides { old, new, sign }: &Sides<'_>| {
+            let mut json = new.map(|part| part.to_json(new_units)).or_else(|| old.map(|part| part.to_json(old_units)))?;
+            json["sign"] = json!(sign);
+            Some(json)
+        };
+        let lines: Value = self.lines.iter().map(|line| json!({ "sign": line.sides.sign, "html": line.html })).collect();
+        json!({ "source": self.source, "parts": self.drawn.iter().filter_map(part).collect::<Value>(), "lines": lines })
+    }
+}
+
+fn sign(fate: Fate<'_>) -> Option<char> {
+    match fate {
+        Fate::Same(..) => None,
+        Fate::Changed(..) => Some('~'),
+        Fate::Removed(_) => Some('−'),
+        Fate::Added(_) => Some('+'),
+    }
+}
+
+/// Returns the changes, each with what its name does not say. A new or removed box takes in its only arrow, if that has no label.
+fn listed<'d>(fates: &[Fate<'d>]) -> Vec<(Fate<'d>, &'static str)> {
+    let (mut arrows, boxes): (Vec<Fate<'d>>, Vec<Fate<'d>>) =
+        fates.iter().filter(|fate| sign(**fate).is_some()).partition(|fate| fate.part().target.is_some());
+    let is_reshaped = |fate: Fate<'_>| matches!(fate, Fate::Changed(old, new) if old.shape != new.shape);
+    let mut lines = Vec::new();
+    for fate in boxes {
+        let id = &fate.part().id;
+        let touches = |arrow: &Fate<'_>| arrow.part().target.as_ref().is_some_and(|target| target == id || arrow.part().id == *id);
+        let is_leaf = !matches!(fate, Fate::Changed(..)) && fates.iter().filter(|arrow| touches(arrow)).count() == 1;
+        let own =
+            arrows.iter().position(|arrow| is_leaf && touches(arrow) && arrow.part().label.is_empty()).map(|index| arrows.remove(index));
+        lines.push((fate, own.map_or(if is_reshaped(fate) { ", with another shape" } else { "" }, |_| ", with its arrow")));
+    }
+    lines.extend(arrows.into_iter().map(|fate| (fate, if is_reshaped(fate) { ", with another kind of arrow" } else { "" })));
+    lines
+}
+
+/// Returns the new name with its words marked against the old one, as sanitised HTML. Either may be empty.
+pub fn compare_names(old: &str, new: &str) -> String {
+    let mut hunks = diff::words(old, new);
+    // Neighbouring words read as one replacement.
+    hunks.dedup_by(|next, last| {
+        let is_neighbour = new[last.new.end..next.new.start].trim().is_empty();
+        if is_neighbour {
+            (last.old.end, last.new.end) = (next.old.end, next.new.end);
+        }
+        is_neighbour
+    });
+    let (mut html, mut at) = (String::new(), 0);
+    for hunk in hunks {
+        escape::content(&mut html, &new[at..hunk.new.start]);
+        at = hunk.new.end;
+        for (tag, words) in [("del", &old[hunk.old]), ("ins", &new[hunk.new])].into_iter().filter(|(_, words)| !words.is_empty()) {
+            html.extend(["<", tag, ">"]);
+            escape::content(&mut html, words);
+            html.extend(["</", tag, ">"]);
+        }
+    }
+    escape::content(&mut html, &new[at..]);
+    sanitise::clean(html)
+}

@@ -1,0 +1,139 @@
+//! Finds a text's first sentence of prose, which stands for its summary. Metadata, notes and a template's instructions are passed over.
+
+use pulldown_cmark::{Event, HeadingLevel, TagEnd};
+use unicode_segmentation::UnicodeSegmentation;
+
+use crate::parse::markdown::{Events, plain_text};
+
+mod boilerplate;
+
+/// A sentence that introduces a list is completed by this many items.
+const MAX_ITEMS: usize = 4;
+
+/// Each is checked against all the words before it.
+const MAX_FALSE_ENDS: usize = 20;
+
+/// Only so many of the tags around some words are looked at, so that deep nesting stays cheap.
+const MAX_DEPTH: usize = 8;
+
+/// Their full stops end no sentence.
+const ABBREVIATIONS: [&str; 12] = ["e.g.", "i.e.", "vs.", "cf.", "approx.", "incl.", "dr.", "mr.", "mrs.", "ms.", "fig.", "z.b."];
+
+/// Returns the sentence as plain text on one line. A summary that opens the text wins over the remarks above it.
+pub fn first_sentence(markdown: &str) -> Option<String> {
+    let blocks = read(markdown);
+    let mut found = (0..blocks.len()).filter_map(|place| Some((&blocks[place], sentence_of(&blocks[place..])?)));
+    let (first, sentence) = found.next()?;
+    let next = first.is_preamble.then(|| found.find(|(block, _)| !block.is_preamble)).flatten();
+    Some(next.filter(|(block, _)| block.section == Section::Summary).map_or(sentence, |(_, summary)| summary))
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Section {
+    Summary,
+    /// Such as the status or the table of contents.
+    Formality,
+    #[default]
+    Other,
+}
+
+/// A paragraph or a list's item.
+#[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
+struct Block {
+    text: String,
+    section: Section,
+    /// Whether no heading but the title stands above it.
+    is_preamble: bool,
+    is_item: bool,
+    is_task: bool,
+    /// Whether it has letters outside links and italics.
+    has_own_words: bool,
+}
+
+fn read(markdown: &str) -> Vec<Block> {
+    let (mut blocks, mut block, mut open) = (Vec::new(), Block::default(), Vec::<TagEnd>::new());
+    let (mut section, mut is_preamble) = (Section::Other, true);
+    for (event, _) in Events::new(markdown) {
+        let crossed = match &event {
+            Event::Start(tag) => {
+                open.push(tag.to_end());
+                Some(tag.to_end())
+            }
+            Event::End(_) => open.pop(),
+            _ => None,
+        };
+        if crossed.is_none_or(is_inline) {
+            block.add(&event, &open);
+            continue;
+        }
+        let done = std::mem::take(&mut block);
+        if let Event::End(TagEnd::Heading(level)) = event {
+            section = boilerplate::section(&done.text);
+            is_preamble &= level == HeadingLevel::H1 && section == Section::Other;
+        } else if done.has_own_words && !done.is_task && section != Section::Formality {
+            blocks.push(Block { section, is_preamble, ..done });
+        }
+    }
+    blocks
+}
+
+impl Block {
+    fn add(&mut self, event: &Event<'_>, open: &[TagEnd]) {
+        let is_in = |wanted: fn(&TagEnd) -> bool| open.iter().rev().take(MAX_DEPTH).any(wanted);
+        let words = match event {
+            Event::TaskListMarker(_) => {
+                self.is_task = true;
+                ""
+            }
+            Event::SoftBreak | Event::HardBreak => "\n",
+            Event::InlineHtml(html) if html.starts_with("<br") => "\n",
+            event => plain_text(event).unwrap_or_default(),
+        };
+        if !is_in(|tag| is_aside(*tag)) {
+            self.text.push_str(words);
+            self.is_item = is_in(|tag| *tag == TagEnd::Item);
+            self.has_own_words |= words.contains(char::is_alphabetic) && !is_in(|tag| matches!(tag, TagEnd::Link | TagEnd::Emphasis));
+        }
+    }
+}
+
+fn is_inline(tag: TagEnd) -> bool {
+    matches!(tag, TagEnd::Emphasis | TagEnd::Strong | TagEnd::Strikethrough | TagEnd::Link | TagEnd::Image)
+}
+
+fn is_aside(tag: TagEnd) -> bool {
+    use TagEnd::{BlockQuote, CodeBlock, FootnoteDefinition, Image, Strikethrough, Table};
+    matches!(tag, BlockQuote(_) | CodeBlock | FootnoteDefinition | Image | Strikethrough | Table)
+}
+
+/// Returns the first sentence of the first block, if that is prose.
+fn sentence_of(blocks: &[Block]) -> Option<String> {
+    let (block, later) = blocks.split_first()?;
+    let prose = one_line(boilerplate::without_fields(&block.text)?);
+    let sentence = cut_sentence(&prose);
+    if !boilerplate::is_prose(sentence) {
+        return None;
+    }
+    let Some(introduction) = sentence.strip_suffix(':') else { return Some(sentence.to_owned()) };
+    let items = later.iter().take(MAX_ITEMS).take_while(|block| block.is_item);
+    let items: Vec<String> = items.map(|item| cut_sentence(&one_line(&item.text)).trim_end_matches(['.', ',', ';', ':']).into()).collect();
+    let end = if later.get(items.len()).is_some_and(|next| next.is_item) { '…' } else { '.' };
+    Some(if items.is_empty() { format!("{introduction}…") } else { format!("{introduction}: {}{end}", items.join("; ")) })
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Unicode's rules also end a sentence at an abbreviation, inside brackets and within a word such as `?Sized`.
+fn cut_sentence(line: &str) -> &str {
+    let mut ends = line.split_sentence_bound_indices().map(|(start, _)| start).skip(1).take(MAX_FALSE_ENDS);
+    let is_end = |end: &usize| {
+        let (before, after) = line.split_at(*end);
+        let word = before.trim_end().rsplit([' ', '(']).next().unwrap_or_default().to_lowercase();
+        let is_cut = !after.starts_with(char::is_lowercase) && (before.ends_with(' ') || !word.is_ascii());
+        is_cut && !ABBREVIATIONS.contains(&word.as_str()) && before.matches('(').count() <= before.matches(')').count()
+    };
+    line[..ends.find(is_end).unwrap_or(line.len())].trim_end()
+}
