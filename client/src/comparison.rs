@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::api::answers::{DecisionRecord, Design, Proposal, WithJson};
 use crate::api::{Api, DesignRef, query};
-use crate::name::Part;
+use crate::name::TextName;
 use crate::{Error, Result, report};
 
 /// Which texts to compare.
@@ -26,7 +26,7 @@ struct TextDiff {
 }
 
 /// Returns the comparison as Markdown and as JSON.
-pub async fn describe(api: &Api, place: &DesignRef, part: Option<Part>, Sides { from, to }: Sides) -> Result<(String, Value)> {
+pub async fn describe(api: &Api, place: &DesignRef, part: Option<TextName>, Sides { from, to }: Sides) -> Result<(String, Value)> {
     let found = api.find_proposal(place, find_part(api, place, part, from.as_deref()).await?).await?;
     let proposal: Proposal = api.get(&format!("/proposals/{}", found.id)).await?;
     // A merged proposal is shown as it was merged, whatever has been accepted since.
@@ -44,12 +44,12 @@ pub async fn describe(api: &Api, place: &DesignRef, part: Option<Part>, Sides { 
 }
 
 /// A version stands for the proposal that made it. So does the newest version, where a bare design is compared with an earlier one.
-async fn find_part(api: &Api, place: &DesignRef, part: Option<Part>, from: Option<&str>) -> Result<Option<Part>> {
+async fn find_part(api: &Api, place: &DesignRef, part: Option<TextName>, from: Option<&str>) -> Result<Option<TextName>> {
     let version = match part {
-        Some(Part::Version(version)) => version,
+        Some(TextName::Version(version)) => version,
         None if from.is_some_and(|from| from.starts_with('v')) => api.get::<Design>(&place.path()).await?.version,
         _ => return Ok(part),
     };
     let record: DecisionRecord = api.get(&format!("{}/decisions/{version}", place.path())).await?;
-    Ok(Some(Part::Proposal(record.proposal)))
+    Ok(Some(TextName::Proposal(record.proposal)))
 }

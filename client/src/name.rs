@@ -10,7 +10,7 @@ use url::Url;
 pub struct Name {
     pub team: Option<String>,
     pub design: DesignName,
-    pub part: Option<Part>,
+    pub part: Option<TextName>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub enum DesignName {
 
 /// One of a design's texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum TextName {
     Version(i32),
     Proposal(i32),
 }
@@ -46,8 +46,8 @@ impl fmt::Display for Name {
             DesignName::Other(name) => f.write_str(name)?,
         }
         match self.part {
-            Some(Part::Version(version)) => write!(f, "@v{version}"),
-            Some(Part::Proposal(proposal)) => write!(f, "/P-{proposal}"),
+            Some(TextName::Version(version)) => write!(f, "@v{version}"),
+            Some(TextName::Proposal(proposal)) => write!(f, "/P-{proposal}"),
             None => Ok(()),
         }
     }
@@ -55,8 +55,10 @@ impl fmt::Display for Name {
 
 fn from_words(text: &str) -> Option<Name> {
     let (text, part) = match (text.rsplit_once('@'), text.rsplit_once('/')) {
-        (Some((design, version)), _) => (design, Some(Part::Version(number(version, "v")?))),
-        (None, Some((design, last))) if last.to_ascii_lowercase().starts_with("p-") => (design, Some(Part::Proposal(number(last, "p-")?))),
+        (Some((design, version)), _) => (design, Some(TextName::Version(number(version, "v")?))),
+        (None, Some((design, last))) if last.to_ascii_lowercase().starts_with("p-") => {
+            (design, Some(TextName::Proposal(number(last, "p-")?)))
+        }
         _ => (text, None),
     };
     let (team, design) = match text.split_once('/') {
@@ -72,7 +74,7 @@ fn from_words(text: &str) -> Option<Name> {
 fn from_path(path: &str) -> Option<Name> {
     let parts: Vec<&str> = path.split('/').collect();
     let ["", "teams", team, "designs", design, rest @ ..] = &parts[..] else { return None };
-    let part = if let ["proposals", proposal, ..] = rest { Some(Part::Proposal(number(proposal, "")?)) } else { None };
+    let part = if let ["proposals", proposal, ..] = rest { Some(TextName::Proposal(number(proposal, "")?)) } else { None };
     Some(Name { team: Some(slug(team)?), design: DesignName::Number(number(design, "")?), part })
 }
 

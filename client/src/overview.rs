@@ -6,7 +6,7 @@ use crate::Result;
 use crate::api::answers::{ListedProposal, Proposal, WithJson, is_open, state_word};
 use crate::api::decisions::{Merge, Standing};
 use crate::api::{Api, DesignRef};
-use crate::name::Part;
+use crate::name::TextName;
 use crate::report::decision::{self, Detail};
 
 pub struct Overview {
@@ -19,10 +19,10 @@ pub struct Overview {
 }
 
 impl Overview {
-    async fn load(api: &Api, place: &DesignRef, part: Option<Part>) -> Result<Self> {
+    async fn load(api: &Api, place: &DesignRef, part: Option<TextName>) -> Result<Self> {
         let (standing, proposals) = (api.standing(place).await?, api.list_proposals(place).await?);
         let id = match part {
-            Some(Part::Proposal(_)) => Some(api.find_proposal(place, part).await?.id),
+            Some(TextName::Proposal(_)) => Some(api.find_proposal(place, part).await?.id),
             _ => proposals.first().filter(|_| standing.decision.is_none()).map(|newest| newest.id),
         };
         let proposal = match id {
@@ -48,9 +48,9 @@ pub struct Lead {
 }
 
 impl Lead {
-    pub async fn load(api: &Api, place: &DesignRef, part: Option<Part>, revision: Option<u32>) -> Result<Self> {
+    pub async fn load(api: &Api, place: &DesignRef, part: Option<TextName>, revision: Option<u32>) -> Result<Self> {
         // A revision belongs to a proposal, also where only the design is named.
-        let part = if revision.is_some() { Some(Part::Proposal(api.find_proposal(place, part).await?.number)) } else { part };
+        let part = if revision.is_some() { Some(TextName::Proposal(api.find_proposal(place, part).await?.number)) } else { part };
         match Overview::load(api, place, part).await {
             Ok(overview) => Ok(Self {
                 text: format!("{}\n\n{}", decision::overview(&overview, Detail::Brief), decision::text_below(&overview, part, revision)),
@@ -68,8 +68,8 @@ impl Lead {
 }
 
 /// Returns all that holds today or, for a version or a merged proposal, the record of that merge: as Markdown and as JSON.
-pub async fn describe_decision(api: &Api, place: &DesignRef, part: Option<Part>) -> Result<(String, Value)> {
-    let version = if let Some(Part::Version(version)) = part {
+pub async fn describe_decision(api: &Api, place: &DesignRef, part: Option<TextName>) -> Result<(String, Value)> {
+    let version = if let Some(TextName::Version(version)) = part {
         version
     } else {
         let overview = Overview::load(api, place, part).await?;

@@ -1,7 +1,7 @@
 //! Fuzz check that every part of a diagram leads to source that names the part, and that a comparison leaves no part out.
 
 use mermaid::compare::{Union, changes};
-use mermaid::{Diagram, Part, scan};
+use mermaid::{Diagram, DiagramPart, scan};
 
 /// A zero byte separates an old and a new diagram.
 ///
@@ -13,8 +13,8 @@ pub fn check(bytes: &[u8]) {
     let (before, after) = text.split_once('\0').unwrap_or((&text, &text));
     let [Some(old), Some(new)] = [before, after].map(checked_scan) else { return };
     let Some(fates) = changes(&old, &new) else { return };
-    assert!(fates.iter().filter_map(|fate| fate.sides().0).map(Part::content).eq(old.parts().map(Part::content)), "{text}");
-    assert!(fates.iter().filter_map(|fate| fate.sides().1).map(Part::content).eq(new.parts().map(Part::content)), "{text}");
+    assert!(fates.iter().filter_map(|fate| fate.sides().0).map(DiagramPart::content).eq(old.parts().map(DiagramPart::content)), "{text}");
+    assert!(fates.iter().filter_map(|fate| fate.sides().1).map(DiagramPart::content).eq(new.parts().map(DiagramPart::content)), "{text}");
     if let Some(union) = Union::new(after, &new, &fates) {
         assert_eq!(checked_scan(&union.source).map(|drawn| drawn.parts().count()), Some(fates.len()), "{text}");
     }

@@ -19,7 +19,7 @@ use crate::pages::writing::proposal::close_dialog::CloseDialog;
 use crate::pages::writing::proposal::history::HistoryView;
 use crate::pages::writing::proposal::initial_data::{InitialData, load_reading};
 use crate::pages::writing::proposal::merge_dialog::MergeDialog;
-use crate::pages::writing::proposal::part::Part;
+use crate::pages::writing::proposal::part::PagePart;
 use crate::pages::writing::proposal::rail::Rail;
 use crate::pages::writing::proposal::read::ReadView;
 use crate::pages::writing::proposal::recovery::RecoveryPanel;
@@ -32,14 +32,14 @@ type DesignFuture = Pin<Box<dyn Future<Output = model::error::Result<PackedDesig
 
 /// One function for all parts, because each function must be preloaded by itself before it can hydrate.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_part), fallible)]
-pub fn part(part: Part) -> Loaded<AnyView> {
+pub fn part(part: PagePart) -> Loaded<AnyView> {
     Ok(match part {
-        Part::RenderedText => view! { <ReadView/> }.into_any(),
-        Part::Side => view! { <Side/> }.into_any(),
-        Part::Rail => view! { <Rail/> }.into_any(),
-        Part::TextItems => view! { <TextItems/> }.into_any(),
-        Part::ChangesSwitch => view! { <ChangesSwitch/> }.into_any(),
-        Part::ActionItems => view! { <ActionItems/> }.into_any(),
+        PagePart::RenderedText => view! { <ReadView/> }.into_any(),
+        PagePart::Side => view! { <Side/> }.into_any(),
+        PagePart::Rail => view! { <Rail/> }.into_any(),
+        PagePart::TextItems => view! { <TextItems/> }.into_any(),
+        PagePart::ChangesSwitch => view! { <ChangesSwitch/> }.into_any(),
+        PagePart::ActionItems => view! { <ActionItems/> }.into_any(),
     })
 }
 

@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use super::answers::{Comment, List, Person, WithJson, state_word};
 use super::{Api, DesignRef, query};
 use crate::Result;
-use crate::name::Part;
+use crate::name::TextName;
 
 /// What holds today.
 #[derive(Deserialize)]
@@ -164,8 +164,8 @@ impl Api {
     }
 
     /// Compares the named proposal, or else the one that made the design's text.
-    pub(crate) async fn related_designs(&self, place: &DesignRef, part: Option<Part>) -> Result<WithJson<List<RelatedDesign>>> {
-        let id = if matches!(part, Some(Part::Proposal(_))) {
+    pub(crate) async fn related_designs(&self, place: &DesignRef, part: Option<TextName>) -> Result<WithJson<List<RelatedDesign>>> {
+        let id = if matches!(part, Some(TextName::Proposal(_))) {
             self.find_proposal(place, part).await?.id
         } else {
             let all = self.list_proposals(place).await?;
@@ -175,10 +175,10 @@ impl Api {
     }
 
     /// Of a proposal, it returns only the passages that the proposal changes.
-    pub(crate) async fn passages(&self, place: &DesignRef, part: Option<Part>, quote: Option<&str>) -> Result<WithJson<List<Passage>>> {
+    pub(crate) async fn passages(&self, place: &DesignRef, part: Option<TextName>, quote: Option<&str>) -> Result<WithJson<List<Passage>>> {
         let (version, proposal) = match part {
-            Some(Part::Version(number)) => (Some(number.to_string()), None),
-            Some(Part::Proposal(number)) => (None, Some(number.to_string())),
+            Some(TextName::Version(number)) => (Some(number.to_string()), None),
+            Some(TextName::Proposal(number)) => (None, Some(number.to_string())),
             None => (None, None),
         };
         let parameters = query(&[("version", version.as_deref()), ("proposal", proposal.as_deref()), ("quote", quote)]);

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::answers::{Design, DesignGate, List, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
 use super::{Api, Start, query};
-use crate::name::{DesignName, Name, Part};
+use crate::name::{DesignName, Name, TextName};
 use crate::{Error, Result};
 
 /// A design in its team.
@@ -84,22 +84,22 @@ impl Api {
         Ok(created)
     }
 
-    pub(crate) async fn design_gate(&self, place: &DesignRef, part: Option<Part>) -> Result<WithJson<DesignGate>> {
+    pub(crate) async fn design_gate(&self, place: &DesignRef, part: Option<TextName>) -> Result<WithJson<DesignGate>> {
         let named = match part {
-            Some(Part::Version(version)) => format!("?version={version}"),
-            Some(Part::Proposal(proposal)) => format!("?proposal={proposal}"),
+            Some(TextName::Version(version)) => format!("?version={version}"),
+            Some(TextName::Proposal(proposal)) => format!("?proposal={proposal}"),
             None => String::new(),
         };
         self.get(&format!("{}/gate{named}", place.path())).await
     }
 
     /// Returns the proposal that is named, or else the design's only open one. A design that was never accepted may have only a closed one.
-    pub(crate) async fn find_proposal(&self, place: &DesignRef, part: Option<Part>) -> Result<ProposalRef> {
+    pub(crate) async fn find_proposal(&self, place: &DesignRef, part: Option<TextName>) -> Result<ProposalRef> {
         let (all, design) = (self.list_proposals(place).await?, place.design);
-        let is_meant = |one: &&ListedProposal| part.map_or_else(|| is_open(&one.state), |part| part == Part::Proposal(one.number));
+        let is_meant = |one: &&ListedProposal| part.map_or_else(|| is_open(&one.state), |part| part == TextName::Proposal(one.number));
         match (&all.iter().filter(is_meant).collect::<Vec<_>>()[..], part) {
             ([one], _) => Ok(ProposalRef { id: one.id, number: one.number }),
-            ([], Some(Part::Proposal(number))) => Err(Error::new("not-found", format!("D-{design} has no proposal P-{number}."))),
+            ([], Some(TextName::Proposal(number))) => Err(Error::new("not-found", format!("D-{design} has no proposal P-{number}."))),
             ([], None) if !all.is_empty() && all.iter().all(|one| one.state == "closed") => {
                 Ok(ProposalRef { id: all[0].id, number: all[0].number })
             }
@@ -109,9 +109,9 @@ impl Api {
     }
 
     /// Returns the named text, and the proposal if it is one's live text. A design's text is the accepted one, or before that its proposal's.
-    pub(crate) async fn find_text(&self, place: &DesignRef, part: Option<Part>) -> Result<(String, Option<ProposalRef>)> {
-        if let Some(Part::Version(version)) = part {
-            let any = self.find_proposal(place, Some(Part::Proposal(1))).await?;
+    pub(crate) async fn find_text(&self, place: &DesignRef, part: Option<TextName>) -> Result<(String, Option<ProposalRef>)> {
+        if let Some(TextName::Version(version)) = part {
+            let any = self.find_proposal(place, Some(TextName::Proposal(1))).await?;
             return Ok((self.proposal_text(any, Some(&format!("v{version}"))).await?, None));
         }
         if part.is_none() && self.get::<Design>(&place.path()).await?.version > 0 {
@@ -122,7 +122,7 @@ impl Api {
     }
 
     /// Returns the named text, or a revision of the named proposal.
-    pub(crate) async fn read_text(&self, place: &DesignRef, part: Option<Part>, revision: Option<u32>) -> Result<String> {
+    pub(crate) async fn read_text(&self, place: &DesignRef, part: Option<TextName>, revision: Option<u32>) -> Result<String> {
         match revision {
             Some(revision) => self.proposal_text(self.find_proposal(place, part).await?, Some(&revision.to_string())).await,
             None => Ok(self.find_text(place, part).await?.0),

@@ -8,7 +8,7 @@ use super::output::Output;
 use super::subject::Subject;
 use crate::api::search::{Filter, Matching};
 use crate::io::warn;
-use crate::name::{Part, slug};
+use crate::name::{TextName, slug};
 use crate::overview::Lead;
 use crate::{Result, invisible, report};
 
@@ -86,8 +86,8 @@ pub struct Open {
 pub async fn open(connection: &Connection, Open { subject }: Open) -> Result<Output> {
     let Subject { api, place, part, .. } = Subject::find(connection, &subject).await?;
     let rest = match part {
-        Some(Part::Proposal(number)) => format!("/proposals/{number}"),
-        Some(Part::Version(version)) => format!("/decisions/{version}"),
+        Some(TextName::Proposal(number)) => format!("/proposals/{number}"),
+        Some(TextName::Version(version)) => format!("/decisions/{version}"),
         None => String::new(),
     };
     let url = format!("{}{}{rest}", api.server, place.path());

@@ -13,7 +13,7 @@ use super::picture_file::{self, POINTER};
 use crate::api::Api;
 use crate::api::answers::{ChangedProposal, ProposalRef};
 use crate::io::warn;
-use crate::name::Part;
+use crate::name::TextName;
 use crate::{Error, Result};
 
 /// The replaced pictures of a design that are remembered, so that the stored state stays small.
@@ -131,7 +131,7 @@ pub async fn send(api: &Api, link: &mut Link, mut open: Option<ProposalRef>, pic
             Err(error) => return Err(error),
             Ok(changed) => {
                 if open.is_none() {
-                    open = Some(api.find_proposal(&link.place(), Some(Part::Proposal(changed.proposal))).await?);
+                    open = Some(api.find_proposal(&link.place(), Some(TextName::Proposal(changed.proposal))).await?);
                     link.proposal = open;
                 }
                 sent.push(address.clone());

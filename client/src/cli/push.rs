@@ -19,7 +19,7 @@ use super::{conflicts, markers};
 use crate::api::answers::{Design, ProposalRef};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
-use crate::name::{DesignName, Name, Part, slug};
+use crate::name::{DesignName, Name, TextName, slug};
 use crate::{Error, Result};
 
 mod changes;
@@ -231,7 +231,7 @@ async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files:
 async fn earlier_versions(api: &Api, place: &DesignRef) -> Result<Vec<String>> {
     let mut texts = Vec::new();
     for version in 1..api.get::<Design>(&place.path()).await?.version {
-        texts.push(api.find_text(place, Some(Part::Version(version))).await?.0);
+        texts.push(api.find_text(place, Some(TextName::Version(version))).await?.0);
     }
     Ok(texts)
 }

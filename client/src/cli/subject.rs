@@ -10,13 +10,13 @@ use super::files::Files;
 use super::{identity, pictures};
 use crate::api::answers::{ProposalRef, Thread, WithJson};
 use crate::api::{Api, DesignRef};
-use crate::name::{Name, Part};
+use crate::name::{Name, TextName};
 use crate::{Error, Result, report};
 
 pub struct Subject {
     pub api: Api,
     pub place: DesignRef,
-    pub part: Option<Part>,
+    pub part: Option<TextName>,
     /// The file as it was named, and its link at that time.
     pub file: Option<(String, Link)>,
 }

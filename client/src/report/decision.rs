@@ -6,7 +6,7 @@ use render::strip_mentions;
 use super::{day, paragraphs, person, review, said, words};
 use crate::api::answers::{ListedProposal, is_open};
 use crate::api::decisions::{Amendment, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Summary, Vote};
-use crate::name::Part;
+use crate::name::TextName;
 use crate::overview::Overview;
 
 /// The lead of a text stays within a screen or two.
@@ -75,10 +75,10 @@ fn where_to_read_on(design: i32, decision: &FirstDecision) -> String {
 }
 
 /// Says which text follows a brief overview.
-pub fn text_below(overview: &Overview, part: Option<Part>, revision: Option<u32>) -> String {
+pub fn text_below(overview: &Overview, part: Option<TextName>, revision: Option<u32>) -> String {
     let newest = overview.standing.amendments.first().map_or(1, |amendment| amendment.version);
     let text = match (part, &overview.proposal, revision) {
-        (Some(Part::Version(version)), ..) if version < newest => format!("version {version}, which version {newest} has replaced"),
+        (Some(TextName::Version(version)), ..) if version < newest => format!("version {version}, which version {newest} has replaced"),
         (_, Some(proposal), Some(revision)) => format!("revision {revision} of P-{}", proposal.number),
         (_, Some(proposal), None) if proposal.merged_version.is_some() => format!("the text that P-{} merged", proposal.number),
         (_, Some(proposal), None) => format!("the latest text of P-{}, which is not accepted", proposal.number),

@@ -6,7 +6,7 @@
 use formula::{FormulaBuilder, is_independent};
 
 use super::Element;
-use super::faults::{Part, Role};
+use super::faults::{NodeSubject, Role};
 use super::graph::distinct;
 use super::loss::DependencyGraph;
 use super::property::Property;
@@ -72,7 +72,7 @@ impl Availability {
         let (mut in_series, mut entangled) = (Vec::new(), Vec::new());
         for &node in &needs.required {
             match faults.nodes[node].part {
-                Part::Whole(component) if is_independent(faults, component) => in_series.push(component),
+                NodeSubject::Whole(component) if is_independent(faults, component) => in_series.push(component),
                 _ => entangled.push(node),
             }
         }

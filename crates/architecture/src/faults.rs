@@ -43,7 +43,7 @@ pub struct FaultGraph<'a> {
 }
 
 pub struct Node {
-    pub part: Part,
+    pub part: NodeSubject,
     pub needs: Vec<Need>,
     /// The failures that take it down directly.
     pub struck_by: Vec<usize>,
@@ -51,7 +51,7 @@ pub struct Node {
 
 /// What a node stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum NodeSubject {
     /// A component with enough replicas.
     Whole(usize),
     /// A component's first replica, which is the active one.
@@ -99,7 +99,7 @@ impl Need {
     }
 }
 
-impl Part {
+impl NodeSubject {
     pub fn component(self) -> Option<usize> {
         match self {
             Self::Whole(component) | Self::Active(component) | Self::Standby(component) => Some(component),
@@ -147,7 +147,7 @@ impl<'a> FaultGraph<'a> {
         graph
     }
 
-    fn add_node(&mut self, part: Part, needed: Option<usize>) -> usize {
+    fn add_node(&mut self, part: NodeSubject, needed: Option<usize>) -> usize {
         let needs = needed.map(|node| Need { any_of: vec![node], dependency: None }).into_iter().collect();
         self.nodes.push(Node { part, needs, struck_by: Vec::new() });
         self.nodes.len() - 1
@@ -156,7 +156,7 @@ impl<'a> FaultGraph<'a> {
     fn add_nodes(&mut self) {
         let model = self.model;
         let count = model.components.len();
-        (0..count).for_each(|component| _ = self.add_node(Part::Whole(component), self.hosts[component]));
+        (0..count).for_each(|component| _ = self.add_node(NodeSubject::Whole(component), self.hosts[component]));
         // For each component, the node that stands for it among alternatives, and the node of its active replica.
         let (mut as_alternative, mut active): (Vec<usize>, _) = ((0..count).collect(), vec![None; count]);
         for component in 0..count {
@@ -164,9 +164,9 @@ impl<'a> FaultGraph<'a> {
                 continue;
             }
             if self.replicas[component].count == 1 {
-                as_alternative[component] = self.add_node(Part::Standby(component), Some(component));
+                as_alternative[component] = self.add_node(NodeSubject::Standby(component), Some(component));
             } else {
-                active[component] = Some(self.add_node(Part::Active(component), None));
+                active[component] = Some(self.add_node(NodeSubject::Active(component), None));
             }
         }
         for (number, Dependency { from, to, notes, .. }) in model.dependencies.iter().enumerate() {
@@ -178,7 +178,7 @@ impl<'a> FaultGraph<'a> {
             }
             self.nodes[node].needs.push(Need { any_of, dependency: Some(number) });
             if to.len() > 1 && notes.is_set(Property::Takeover) {
-                let takeover = self.add_node(Part::Takeover(number), None);
+                let takeover = self.add_node(NodeSubject::Takeover(number), None);
                 self.nodes[node].needs.push(Need { any_of: vec![takeover], dependency: Some(number) });
             }
         }
@@ -189,7 +189,7 @@ impl<'a> FaultGraph<'a> {
         let mut inside = vec![vec![false; self.enclosing.len()]; self.enclosing.len()];
         self.enclosing.iter().enumerate().for_each(|(zone, around)| around.iter().for_each(|outer| inside[*outer][zone] = true));
         for node in 0..self.nodes.len() {
-            let (Part::Whole(component) | Part::Active(component)) = self.nodes[node].part else { continue };
+            let (NodeSubject::Whole(component) | NodeSubject::Active(component)) = self.nodes[node].part else { continue };
             let Replicas { zones, shared, .. } = &self.replicas[component];
             let zones = distinct(zones.iter().chain(shared).flat_map(|zone| &self.enclosing[*zone]).copied().collect());
             let fatal = zones.into_iter().filter(|zone| self.is_lost_with(node, &inside[*zone])).map(|zone| count + zone);
@@ -216,9 +216,9 @@ impl<'a> FaultGraph<'a> {
 
     fn is_lost_with(&self, node: usize, zone_is_down: &[bool]) -> bool {
         match self.nodes[node].part {
-            Part::Whole(component) => !self.replicas[component].survive(zone_is_down),
-            Part::Active(component) => self.replicas[component].zones.first().is_some_and(|zone| zone_is_down[*zone]),
-            Part::Standby(_) | Part::Takeover(_) => false,
+            NodeSubject::Whole(component) => !self.replicas[component].survive(zone_is_down),
+            NodeSubject::Active(component) => self.replicas[component].zones.first().is_some_and(|zone| zone_is_down[*zone]),
+            NodeSubject::Standby(_) | NodeSubject::Takeover(_) => false,
         }
     }
 

@@ -6,7 +6,7 @@ use super::block::blocks_in_language;
 use super::parse::parse_model;
 use super::{Flow, Model};
 use arrows::Arrow;
-use names::Part;
+use names::NamedParticipant;
 
 mod arrows;
 mod choice;
@@ -103,7 +103,7 @@ pub fn convert(diagram: &str, choice: Choice, markdown: &str) -> Result<Conversi
 }
 
 /// What the text declares about an arrow counts more than the shape of its head in a diagram.
-fn keep_declared_mode(arrow: &mut Arrow, parts: &[Part], model: &Model) {
+fn keep_declared_mode(arrow: &mut Arrow, parts: &[NamedParticipant], model: &Model) {
     let Some((from, to)) = parts[arrow.from].existing.zip(parts[arrow.to].existing) else { return };
     let mut declared = model.dependencies.iter().filter(|one| one.from == from && one.to.contains(&to)).map(|one| one.mode);
     if !declared.clone().any(|mode| mode == arrow.mode) {
@@ -112,7 +112,7 @@ fn keep_declared_mode(arrow: &mut Arrow, parts: &[Part], model: &Model) {
 }
 
 /// Returns the model's flow that walks exactly these arrows.
-fn find_flow<'a>(model: &'a Model, arrows: &[Arrow], parts: &[Part]) -> Option<&'a Flow> {
+fn find_flow<'a>(model: &'a Model, arrows: &[Arrow], parts: &[NamedParticipant]) -> Option<&'a Flow> {
     let wanted: Vec<_> = arrows.iter().map(|arrow| (parts[arrow.from].existing, parts[arrow.to].existing)).collect();
     model.flows.iter().find(|flow| {
         let walked: Vec<_> = flow.hops.iter().map(|hop| (Some(model.dependencies[hop.dependency].from), Some(hop.to))).collect();
@@ -121,7 +121,7 @@ fn find_flow<'a>(model: &'a Model, arrows: &[Arrow], parts: &[Part]) -> Option<&
 }
 
 /// Writes a flow's arrows, such as `a -> b -> c, d, a ~> e`.
-fn steps(flow: &[Arrow], parts: &[Part]) -> String {
+fn steps(flow: &[Arrow], parts: &[NamedParticipant]) -> String {
     let mut line = parts[flow[0].from].name.clone();
     for (index, arrow) in flow.iter().enumerate() {
         let (from, to, earlier) = (&parts[arrow.from].name, &parts[arrow.to].name, &flow[..index]);

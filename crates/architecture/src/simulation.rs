@@ -1,6 +1,6 @@
 //! Failure simulation: a user switches off components and zones, and sees the effect on each flow.
 
-use super::faults::{Part, Role};
+use super::faults::{NodeSubject, Role};
 use super::graph::distinct;
 use super::loss::{DependencyGraph, FailureOutcome, FlowHealth};
 use super::property::Property;
@@ -88,10 +88,10 @@ fn describe_cause(graph: &DependencyGraph, flow: usize, least: Role, off: &[Elem
     let lost = causes.components(&graph.faults);
     let crashes_it = |one: &Element| matches!(one, Element::Component(guest) if graph.faults.struck[*guest].contains(&node));
     let state = match graph.faults.nodes[node].part {
-        Part::Whole(host) if lost.len() == 1 && !off.contains(&Element::Component(host)) && off.iter().any(crashes_it) => {
+        NodeSubject::Whole(host) if lost.len() == 1 && !off.contains(&Element::Component(host)) && off.iter().any(crashes_it) => {
             "crashes with what runs inside it"
         }
-        Part::Whole(component) if !off.contains(&Element::Component(component)) && graph.faults.replicas[component].needed > 1 => {
+        NodeSubject::Whole(component) if !off.contains(&Element::Component(component)) && graph.faults.replicas[component].needed > 1 => {
             agree(lost.len(), "has too few replicas left", "have too few replicas left")
         }
         _ => agree(lost.len(), "is off", "are off"),

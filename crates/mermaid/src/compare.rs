@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
-use crate::{Diagram, Kind, Part, plain};
+use crate::{Diagram, DiagramPart, Kind, plain};
 
 mod union;
 
@@ -16,15 +16,15 @@ const MAX_PARTS: usize = 1_000;
 /// What became of a part.
 #[derive(Clone, Copy, Debug)]
 pub enum Fate<'d> {
-    Same(&'d Part, &'d Part),
-    Changed(&'d Part, &'d Part),
-    Removed(&'d Part),
-    Added(&'d Part),
+    Same(&'d DiagramPart, &'d DiagramPart),
+    Changed(&'d DiagramPart, &'d DiagramPart),
+    Removed(&'d DiagramPart),
+    Added(&'d DiagramPart),
 }
 
 impl<'d> Fate<'d> {
     /// Returns the part in the old and in the new diagram.
-    pub fn sides(self) -> (Option<&'d Part>, Option<&'d Part>) {
+    pub fn sides(self) -> (Option<&'d DiagramPart>, Option<&'d DiagramPart>) {
         match self {
             Self::Same(old, new) | Self::Changed(old, new) => (Some(old), Some(new)),
             Self::Removed(old) => (Some(old), None),
@@ -33,7 +33,7 @@ impl<'d> Fate<'d> {
     }
 
     /// Returns the part as it was last.
-    pub fn part(self) -> &'d Part {
+    pub fn part(self) -> &'d DiagramPart {
         let (Self::Same(_, part) | Self::Changed(_, part) | Self::Removed(part) | Self::Added(part)) = self;
         part
     }
@@ -69,11 +69,11 @@ pub fn changes<'d>(old: &'d Diagram, new: &'d Diagram) -> Option<Vec<Fate<'d>>> 
     (fates.iter().all(is_shown) && fates.iter().any(|fate| !matches!(fate, Fate::Same(..)))).then_some(fates)
 }
 
-fn by_lines<'d>(old: &'d [Part], new: &'d [Part]) -> Vec<Fate<'d>> {
+fn by_lines<'d>(old: &'d [DiagramPart], new: &'d [DiagramPart]) -> Vec<Fate<'d>> {
     pair_up(old, new, |part| (part.key(), &part.label), by_keys)
 }
 
-fn by_keys<'d>(old: &'d [Part], new: &'d [Part]) -> Vec<Fate<'d>> {
+fn by_keys<'d>(old: &'d [DiagramPart], new: &'d [DiagramPart]) -> Vec<Fate<'d>> {
     pair_up(old, new, |part| (part.key(), ""), |old, new| old.iter().map(Fate::Removed).chain(new.iter().map(Fate::Added)).collect())
 }
 
@@ -81,13 +81,15 @@ type Identity<'d> = ((&'d str, Option<&'d str>), &'d str);
 
 /// Pairs the longest run of parts with equal identities, and leaves each gap to `rest`.
 fn pair_up<'d>(
-    old: &'d [Part],
-    new: &'d [Part],
-    identity: fn(&'d Part) -> Identity<'d>,
-    rest: fn(&'d [Part], &'d [Part]) -> Vec<Fate<'d>>,
+    old: &'d [DiagramPart],
+    new: &'d [DiagramPart],
+    identity: fn(&'d DiagramPart) -> Identity<'d>,
+    rest: fn(&'d [DiagramPart], &'d [DiagramPart]) -> Vec<Fate<'d>>,
 ) -> Vec<Fate<'d>> {
     let [before, after] = [old, new].map(|parts| parts.iter().map(identity).collect::<Vec<_>>());
-    let pair = |(was, is): (&'d Part, &'d Part)| if was.content() == is.content() { Fate::Same(was, is) } else { Fate::Changed(was, is) };
+    let pair = |(was, is): (&'d DiagramPart, &'d DiagramPart)| {
+        if was.content() == is.content() { Fate::Same(was, is) } else { Fate::Changed(was, is) }
+    };
     let steps = capture_diff_slices(Algorithm::Myers, &before, &after).into_iter().map(|step| step.as_tag_tuple());
     steps
         .flat_map(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use self::tokens::{Cursor, Link};
-use crate::{Diagram, Part, Statement, description, setting, span_of, split_keyword};
+use crate::{Diagram, DiagramPart, Statement, description, setting, span_of, split_keyword};
 
 mod tokens;
 
@@ -103,7 +103,7 @@ impl<'s> Scanner<'s> {
             self.diagram.others.push(Statement { text: ["invisible", &id, &link.shape, link.label, &target].join(" "), start: span.start });
         } else {
             let (label, shape, settings) = (link.label.into(), link.shape.clone(), link.id.into());
-            self.diagram.arrows.push(Part { id, target: Some(target), label, shape, settings, span, ..Part::default() });
+            self.diagram.arrows.push(DiagramPart { id, target: Some(target), label, shape, settings, span, ..DiagramPart::default() });
         }
         (self.diagram.arrows.len() <= MAX_ARROWS && self.arrow_bytes <= MAX_GROWTH * self.body.len()).then_some(())
     }

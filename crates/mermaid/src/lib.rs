@@ -28,9 +28,9 @@ pub enum Kind {
 pub struct Diagram {
     pub kind: Kind,
     /// The boxes or participants, in the order of their first mentions.
-    pub boxes: Vec<Part>,
+    pub boxes: Vec<DiagramPart>,
     /// The arrows or messages, in order.
-    pub arrows: Vec<Part>,
+    pub arrows: Vec<DiagramPart>,
     /// Everything else, such as groups, styles, notes, comments and labels that a later label hides.
     pub others: Vec<Statement>,
     /// The number of statements that could not be read.
@@ -40,7 +40,7 @@ pub struct Diagram {
 
 /// A box, an arrow or a message.
 #[derive(Clone, Debug, Default)]
-pub struct Part {
+pub struct DiagramPart {
     /// A box's id, or the id at an arrow's start.
     pub id: String,
     /// The id at an arrow's end.
@@ -88,7 +88,7 @@ pub fn scan(source: &str) -> Option<Diagram> {
 
 impl Diagram {
     /// Returns the boxes, and then the arrows.
-    pub fn parts(&self) -> impl Iterator<Item = &Part> {
+    pub fn parts(&self) -> impl Iterator<Item = &DiagramPart> {
         self.boxes.iter().chain(&self.arrows)
     }
 
@@ -110,7 +110,13 @@ impl Diagram {
     fn mention(&mut self, body: &str, id: &str) -> usize {
         *self.indexes.entry(id.to_owned()).or_insert_with(|| {
             let shape = if self.kind == Kind::Flowchart { "[ ]" } else { "participant" };
-            self.boxes.push(Part { id: id.into(), label: id.into(), shape: shape.into(), span: span_of(body, id), ..Part::default() });
+            self.boxes.push(DiagramPart {
+                id: id.into(),
+                label: id.into(),
+                shape: shape.into(),
+                span: span_of(body, id),
+                ..DiagramPart::default()
+            });
             self.boxes.len() - 1
         })
     }
@@ -132,7 +138,7 @@ impl Diagram {
     }
 }
 
-impl Part {
+impl DiagramPart {
     /// Returns what identifies the part: a box's id, or an arrow's ends.
     pub fn key(&self) -> (&str, Option<&str>) {
         (&self.id, self.target.as_deref())

@@ -1,6 +1,6 @@
 //! What people call a part: "Paid?", or "Paid? → Receipt: yes".
 
-use crate::{Diagram, Kind, Part};
+use crate::{Diagram, DiagramPart, Kind};
 
 /// In characters. An arrow's name repeats the names of its ends.
 const MAX_END: usize = 60;
@@ -10,7 +10,7 @@ const MAX_MARKUP: usize = 10;
 const FORMATTING: [&str; 9] = ["b", "i", "u", "em", "strong", "small", "code", "sub", "sup"];
 
 impl Diagram {
-    pub fn name(&self, part: &Part) -> String {
+    pub fn name(&self, part: &DiagramPart) -> String {
         let label = plain(&part.label);
         let Some(target) = &part.target else { return if label.is_empty() { part.id.clone() } else { label } };
         let colon = if label.is_empty() { "" } else { ": " };
@@ -24,7 +24,7 @@ impl Diagram {
         name.char_indices().nth(MAX_END).map_or_else(|| name.clone(), |(end, _)| format!("{}…", &name[..end]))
     }
 
-    fn direction(&self, arrow: &Part) -> char {
+    fn direction(&self, arrow: &DiagramPart) -> char {
         let signs = arrow.shape.split(' ').next().unwrap_or_default();
         match (self.kind, signs.ends_with(['-', '='])) {
             (Kind::Flowchart, true) => '–',

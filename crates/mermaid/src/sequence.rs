@@ -1,6 +1,6 @@
 //! Scans a sequence diagram's statements.
 
-use crate::{Diagram, Part, description, setting, span_of, split_keyword};
+use crate::{Diagram, DiagramPart, description, setting, span_of, split_keyword};
 
 /// Every arrow, with the longer before those that they start with. Crosses come last, because `-x` can be part of a name.
 const ARROWS: [&str; 28] = [
@@ -115,7 +115,7 @@ impl Scanner<'_> {
         let (wrap, label) = without_wrap(words);
         self.diagram.mention(self.body, id);
         self.diagram.mention(self.body, target);
-        self.diagram.arrows.push(Part {
+        self.diagram.arrows.push(DiagramPart {
             id: id.into(),
             target: Some(target.into()),
             label: label.into(),

@@ -23,7 +23,7 @@ type Arrow = (usize, usize);
 /// What one file shows.
 #[derive(Debug, Default)]
 pub struct Observation {
-    parts: Vec<Part>,
+    parts: Vec<ObservedComponent>,
     arrows: BTreeMap<Arrow, Traffic>,
     entries: Vec<Entry>,
     /// Zero for a list of dependencies.
@@ -34,7 +34,7 @@ pub struct Observation {
 
 /// A service, store or queue, or a host that was called.
 #[derive(Debug)]
-struct Part {
+struct ObservedComponent {
     name: String,
     kind: ComponentKind,
     /// An address can match a component, but is never printed.

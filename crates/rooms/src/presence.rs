@@ -25,18 +25,18 @@ struct ClientState {
     account: AccountId,
     /// When it was last received.
     seen_at: Instant,
-    part: Part,
+    part: MeetingRole,
 }
 
 /// A client's part in a meeting. Presenters sort first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Part {
+pub(crate) enum MeetingRole {
     Presenter,
     Follower,
     Other,
 }
 
-impl Part {
+impl MeetingRole {
     fn of(state: &Value) -> Self {
         if state["presenting"].is_object() {
             Self::Presenter
@@ -54,7 +54,7 @@ pub(crate) struct Client<'a> {
     pub clock: u32,
     pub json: &'a str,
     pub account: AccountId,
-    pub part: Part,
+    pub part: MeetingRole,
 }
 
 /// The presence of everyone in one room.
@@ -111,7 +111,7 @@ impl Presence {
         let seen_at = Instant::now();
         self.states.insert(
             client,
-            ClientState { clock, json: state.to_string(), peer, account: identity.account, seen_at, part: Part::of(&state) },
+            ClientState { clock, json: state.to_string(), peer, account: identity.account, seen_at, part: MeetingRole::of(&state) },
         );
         self.changed.insert(client);
         Ok(())
@@ -151,8 +151,10 @@ impl Presence {
             }
             let state: Value = serde_json::from_str(text).map_err(|_| Malformed)?;
             let account = state["user"]["account"].as_str().and_then(|id| id.parse().ok()).ok_or(Malformed)?;
-            self.states
-                .insert(client, ClientState { clock, json: text.to_owned(), peer: REMOTE_PEER, account, seen_at, part: Part::of(&state) });
+            self.states.insert(
+                client,
+                ClientState { clock, json: text.to_owned(), peer: REMOTE_PEER, account, seen_at, part: MeetingRole::of(&state) },
+            );
             self.changed.insert(client);
         }
         Ok(())

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use bytes::Bytes;
 
-use super::presence::{Client, Part, Presence, encode};
+use super::presence::{Client, MeetingRole, Presence, encode};
 use super::wire;
 
 /// More people than a page draws. The rest are only counted.
@@ -29,11 +29,12 @@ impl Roster {
     /// Brings the roster up to date, and returns the frames that do the same for its readers. Each account is listed once, presenters first.
     pub fn update(&mut self, presence: &Presence) -> Vec<Bytes> {
         let mut clients: Vec<Client<'_>> = presence.clients().collect();
-        let followers: HashSet<_> = clients.iter().filter(|client| client.part == Part::Follower).map(|client| client.account).collect();
+        let followers: HashSet<_> =
+            clients.iter().filter(|client| client.part == MeetingRole::Follower).map(|client| client.account).collect();
         clients.sort_unstable_by_key(|client| (client.part, client.id));
         let mut accounts = HashSet::new();
         // An account's second presenting window is listed too, or it could not take over from the first.
-        clients.retain(|client| accounts.insert(client.account) || client.part == Part::Presenter);
+        clients.retain(|client| accounts.insert(client.account) || client.part == MeetingRole::Presenter);
         let listed: BTreeMap<_, _> =
             clients.iter().take(MAX_LISTED).map(|client| (client.id, (client.clock, client.json.to_owned()))).collect();
 

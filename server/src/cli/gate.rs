@@ -3,7 +3,7 @@
 use api::designs::answers::DesignGate;
 use client::cli::Exit;
 use client::cli::gate::Gate;
-use client::name::{DesignName, Part};
+use client::name::{DesignName, TextName};
 use serde_json::json;
 use service::Links;
 
@@ -35,8 +35,8 @@ async fn ask_database(settings: &DatabaseConfig, gate: &Gate) -> Result<bool, Cl
         return Err(ConfigError(format!("Give the design's number, as in {team}/D-12, or add --server to find {name}.")).into());
     };
     let (version, proposal) = match name.part {
-        Some(Part::Version(version)) => (Some(version), None),
-        Some(Part::Proposal(proposal)) => (None, Some(proposal)),
+        Some(TextName::Version(version)) => (Some(version), None),
+        Some(TextName::Proposal(proposal)) => (None, Some(proposal)),
         None => (None, None),
     };
     let service = database::service(settings, Links::default()).await?;

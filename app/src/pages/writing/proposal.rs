@@ -52,7 +52,7 @@ use self::details::DesignDetails;
 use self::dialogs::Dialogs;
 use self::notices::Notices;
 use self::options::copy_options;
-use self::part::{LazyPart, Part};
+use self::part::{LazyPart, PagePart};
 use self::view::view_chunks;
 use self::write::WriteView;
 use crate::components::{ErrorView, LazyView};
@@ -80,7 +80,7 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
     });
     let body = move || match kind.with(|_| ctx.view.get_untracked()) {
         PageView::Edit => view! { <WriteView/> }.into_any(),
-        PageView::Read(_) => view! { <LazyPart part=Part::RenderedText/> }.into_any(),
+        PageView::Read(_) => view! { <LazyPart part=PagePart::RenderedText/> }.into_any(),
         PageView::Architecture => view! { <LazyView view=proposal_parts::architecture/> }.into_any(),
         PageView::History => view! { <LazyView view=proposal_parts::history_view/> }.into_any(),
         PageView::Unknown => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
@@ -90,9 +90,9 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
         <main class="page proposal" data-id=ctx.margin.proposal.to_string() data-chunks=view_chunks(ctx.view.get_untracked()).join(" ")>
             <ReviewBar/>
             <div class="review-page" class:whole-width=move || !has_text.get()>
-                <div class="beside"><LazyPart part=Part::Side/></div>
+                <div class="beside"><LazyPart part=PagePart::Side/></div>
                 <div class="text-column"><Notices/> <DesignDetails/> {body}</div>
-                <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=Part::Rail/> })}</div>
+                <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=PagePart::Rail/> })}</div>
             </div>
             {dialogs.view()}
         </main>

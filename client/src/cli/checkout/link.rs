@@ -10,7 +10,7 @@ use crate::api::{Api, DesignRef};
 use crate::cli::connection::Connection;
 use crate::cli::files::{JoinedText, LinkedFile};
 use crate::cli::history::History;
-use crate::name::{DesignName, Name, Part};
+use crate::name::{DesignName, Name, TextName};
 
 /// Files and their design.
 #[derive(Clone, Serialize, Deserialize)]
@@ -75,7 +75,7 @@ impl Link {
         Name {
             team: Some(self.team.clone()),
             design: DesignName::Number(self.design),
-            part: self.proposal.map(|proposal| Part::Proposal(proposal.number)),
+            part: self.proposal.map(|proposal| TextName::Proposal(proposal.number)),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::super::Element;
 use super::super::budget::Budget;
-use super::super::faults::{FaultGraph, Need, Part, Replicas, takeover_uptime};
+use super::super::faults::{FaultGraph, Need, NodeSubject, Replicas, takeover_uptime};
 use super::super::property::Property;
 use super::super::walk::Needs;
 use super::bdd::{ALWAYS, Bdd, Formula, NEVER};
@@ -63,10 +63,10 @@ impl<'a> FormulaBuilder<'a> {
     /// Returns the formula that a node works, apart from its needs.
     fn own(&mut self, node: usize) -> Option<Formula> {
         match self.graph.nodes[node].part {
-            Part::Whole(component) => Some(self.component(component)?.0),
-            Part::Active(component) => Some(self.component(component)?.1),
-            Part::Standby(_) => Some(ALWAYS),
-            Part::Takeover(dependency) => {
+            NodeSubject::Whole(component) => Some(self.component(component)?.0),
+            NodeSubject::Active(component) => Some(self.component(component)?.1),
+            NodeSubject::Standby(_) => Some(ALWAYS),
+            NodeSubject::Takeover(dependency) => {
                 let uptime = takeover_uptime(&self.graph.model.dependencies[dependency].notes);
                 self.bdd.variable(Element::Dependency(dependency), Some(uptime))
             }

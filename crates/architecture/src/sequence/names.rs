@@ -14,7 +14,7 @@ const MAX_COMPARED: usize = 100;
 
 /// A participant as a component. It has no name if no arrow touches it.
 #[derive(Default)]
-pub struct Part {
+pub struct NamedParticipant {
     pub name: String,
     /// Its index in the text's model, if it is there.
     pub existing: Option<usize>,
@@ -22,7 +22,7 @@ pub struct Part {
     kind: Option<ComponentKind>,
 }
 
-impl Part {
+impl NamedParticipant {
     /// Returns a new part's line. Without a line, the parser would take the part's kind from its name.
     fn declaration(&self) -> Option<String> {
         let label = self.label.as_ref().map(|label| format!(" \"{label}\""));
@@ -31,19 +31,19 @@ impl Part {
 }
 
 /// Returns a part for each participant. What a diagram shows identifies it, because ids such as `D` differ from diagram to diagram.
-pub fn name_parts(participants: &[Participant], kinds: &[Option<ComponentKind>], arrows: &[Arrow], model: &Model) -> Vec<Part> {
-    let mut parts: Vec<Part> = Vec::new();
+pub fn name_parts(participants: &[Participant], kinds: &[Option<ComponentKind>], arrows: &[Arrow], model: &Model) -> Vec<NamedParticipant> {
+    let mut parts: Vec<NamedParticipant> = Vec::new();
     for (index, participant) in participants.iter().enumerate() {
         if arrows.iter().all(|arrow| arrow.from != index && arrow.to != index) {
-            parts.push(Part::default());
+            parts.push(NamedParticipant::default());
             continue;
         }
         let title = label(&participant.title);
-        let named: Vec<&Part> = parts.iter().filter(|part| !part.name.is_empty()).collect();
+        let named: Vec<&NamedParticipant> = parts.iter().filter(|part| !part.name.is_empty()).collect();
         let is_free = |number: &usize| named.iter().all(|part| part.existing != Some(*number));
         let existing = (0..model.components.len()).filter(is_free).find(|number| is_same(&model.components[*number], participant, &title));
         if let Some(number) = existing {
-            parts.push(Part { name: model.components[number].name.clone(), existing, ..Part::default() });
+            parts.push(NamedParticipant { name: model.components[number].name.clone(), existing, ..NamedParticipant::default() });
             continue;
         }
         let is_taken = |name: &str| {
@@ -52,14 +52,14 @@ pub fn name_parts(participants: &[Participant], kinds: &[Option<ComponentKind>],
         let wanted = [&title, &participant.id].into_iter().find(|name| is_name(name) && !is_taken(name));
         let name = wanted.cloned().unwrap_or_else(|| unused(&slug(&title), "-", &is_taken));
         let label = (name != title && !title.is_empty()).then_some(title);
-        parts.push(Part { name, existing: None, label, kind: kinds[index] });
+        parts.push(NamedParticipant { name, existing: None, label, kind: kinds[index] });
     }
     parts
 }
 
 /// Returns the lines that declare parts, and every name in the text's other blocks that would then be taken for a slip.
-pub fn declarations(parts: &[Part], model: &Model) -> String {
-    let mut lines: String = parts.iter().filter_map(Part::declaration).collect();
+pub fn declarations(parts: &[NamedParticipant], model: &Model) -> String {
+    let mut lines: String = parts.iter().filter_map(NamedParticipant::declaration).collect();
     let mut declared: Vec<&str> = parts.iter().filter(|part| part.kind.is_some()).map(|part| part.name.as_str()).collect();
     let mut implied: Vec<&Component> = model.components.iter().filter(|one| one.notes.is_implied).collect();
     let mut next = 0;

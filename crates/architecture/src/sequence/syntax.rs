@@ -1,6 +1,6 @@
 //! What a model can use of a Mermaid sequence diagram.
 
-use mermaid::{Kind, Part, plain};
+use mermaid::{DiagramPart, Kind, plain};
 
 use super::super::ComponentKind;
 
@@ -39,7 +39,7 @@ pub struct Message {
 /// Returns `None` if the source is not a sequence diagram.
 pub fn read(source: &str) -> Option<Diagram> {
     let scanned = mermaid::scan(source).filter(|scanned| scanned.kind == Kind::Sequence)?;
-    let message = |part: &Part| {
+    let message = |part: &DiagramPart| {
         let (left, right, arrow) = (scanned.index_of(&part.id)?, scanned.index_of(part.target.as_ref()?)?, part.shape.split(' ').next()?);
         // A half arrow can point to the left.
         let (from, to) = if arrow.ends_with('-') { (right, left) } else { (left, right) };
@@ -60,7 +60,7 @@ pub fn read(source: &str) -> Option<Diagram> {
     })
 }
 
-fn participant(part: &Part) -> Participant {
+fn participant(part: &DiagramPart) -> Participant {
     let symbol = match (part.setting("type"), part.shape.as_str()) {
         (Some("database"), _) => Some(ComponentKind::Database),
         (Some("queue"), _) => Some(ComponentKind::Queue),

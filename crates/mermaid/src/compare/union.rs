@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Fate;
-use crate::{Diagram, Kind, Part, scan};
+use crate::{Diagram, DiagramPart, Kind, scan};
 
 pub struct Union<'d> {
     /// Only for drawing.
@@ -32,7 +32,7 @@ impl<'d> Union<'d> {
     }
 }
 
-fn essence(part: &Part) -> ((&str, Option<&str>), &str, Option<usize>) {
+fn essence(part: &DiagramPart) -> ((&str, Option<&str>), &str, Option<usize>) {
     (part.key(), &part.label, part.before)
 }
 
@@ -51,7 +51,7 @@ fn offset(source: &str, new: &Diagram, fates: &[Fate<'_>]) -> usize {
 }
 
 /// A message loses its activation, which would no longer be balanced.
-fn statement(kind: Kind, Part { id, target, label, shape, is_declared, .. }: &Part) -> String {
+fn statement(kind: Kind, DiagramPart { id, target, label, shape, is_declared, .. }: &DiagramPart) -> String {
     let (first, second) = shape.split_once(' ').unwrap_or((shape, ""));
     match (kind, target) {
         (Kind::Flowchart, None) => format!("{id}{first}\"{label}\"{second}"),

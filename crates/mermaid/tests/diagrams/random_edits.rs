@@ -1,7 +1,7 @@
 //! Edits diagrams at random. The test keeps each diagram as a list of lines with their meaning, so it needs no scanner of its own.
 
 use mermaid::compare::{Fate, Union, changes};
-use mermaid::{Kind, Part, scan};
+use mermaid::{DiagramPart, Kind, scan};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
@@ -17,20 +17,20 @@ struct Item {
 
 #[derive(Clone)]
 enum Line {
-    Part(Item),
+    DiagramPart(Item),
     Other(String),
 }
 
 fn random_part(random: &mut StdRng, is_arrow: bool) -> Line {
     let [id, target] = [(); 2].map(|()| format!("n{}", random.random_range(0..7)));
     let label = format!("Step {}", random.random_range(0..9));
-    Line::Part(Item { id, target: is_arrow.then_some(target), label, is_plain: random.random(), place: None })
+    Line::DiagramPart(Item { id, target: is_arrow.then_some(target), label, is_plain: random.random(), place: None })
 }
 
 fn write(kind: Kind, lines: &[Line]) -> String {
     let write = |line: &Line| match line {
         Line::Other(text) => text.clone(),
-        Line::Part(Item { id, target, label, is_plain, .. }) => match (kind, target, is_plain) {
+        Line::DiagramPart(Item { id, target, label, is_plain, .. }) => match (kind, target, is_plain) {
             (Kind::Flowchart, None, true) => format!("{id}[{label}]"),
             (Kind::Flowchart, None, false) => format!("{id}((\"{label}\"))"),
             (Kind::Flowchart, Some(target), true) => format!("{id} -->|{label}| {target}"),
@@ -56,7 +56,7 @@ fn meaning(kind: Kind, lines: &[Line]) -> (Vec<Item>, Vec<String>) {
                 }
                 others.push(text.clone());
             }
-            Line::Part(item) => {
+            Line::DiagramPart(item) => {
                 for id in [&item.id].into_iter().chain(&item.target) {
                     if boxes.iter().all(|known| known.id != *id) {
                         boxes.push(Item { id: id.clone(), target: None, label: id.clone(), is_plain: true, place: None });
@@ -79,10 +79,10 @@ fn meaning(kind: Kind, lines: &[Line]) -> (Vec<Item>, Vec<String>) {
 fn edit(random: &mut StdRng, kind: Kind, lines: &mut Vec<Line>) {
     let (from, to) = (random.random_range(1..lines.len()), random.random_range(1..lines.len()));
     match (random.random_range(0..9), &mut lines[from]) {
-        (0 | 1, Line::Part(item)) => item.label.push('!'),
-        (2, Line::Part(item)) => item.is_plain ^= true,
-        (3 | 4, Line::Part(_)) => _ = lines.remove(from),
-        (5, Line::Part(_)) => {
+        (0 | 1, Line::DiagramPart(item)) => item.label.push('!'),
+        (2, Line::DiagramPart(item)) => item.is_plain ^= true,
+        (3 | 4, Line::DiagramPart(_)) => _ = lines.remove(from),
+        (5, Line::DiagramPart(_)) => {
             let moved = lines.remove(from);
             lines.insert(to, moved);
         }
@@ -93,10 +93,10 @@ fn edit(random: &mut StdRng, kind: Kind, lines: &mut Vec<Line>) {
 
 /// Takes from a listed change only what a drawing shows: a changed part gets its label and shape, and keeps its place.
 fn apply(old: Vec<Item>, fates: &[Fate<'_>]) -> Vec<Item> {
-    let is_plain = |part: &Part| ["[ ]", "-->", "participant", "->> ->>"].contains(&part.shape.as_str());
+    let is_plain = |part: &DiagramPart| ["[ ]", "-->", "participant", "->> ->>"].contains(&part.shape.as_str());
     let (mut old, mut new) = (old.into_iter(), Vec::new());
     for fate in fates {
-        let (Part { id, target, label, before, .. }, is_plain) = (fate.part().clone(), is_plain(fate.part()));
+        let (DiagramPart { id, target, label, before, .. }, is_plain) = (fate.part().clone(), is_plain(fate.part()));
         match fate {
             Fate::Same(..) => new.extend(old.next()),
             Fate::Changed(..) => new.push(Item { label, is_plain, ..old.next().unwrap() }),

@@ -7,7 +7,7 @@ use architecture::property::Property;
 use architecture::{Component, Flow, Model};
 
 use crate::names::{key, operation, plain};
-use crate::{Entry, Observation, Part};
+use crate::{Entry, Observation, ObservedComponent};
 
 /// Products that the same drivers talk to, and so report under one name.
 const FAMILIES: [&[&str]; 7] = [
@@ -39,7 +39,7 @@ impl FromStr for Pair {
 }
 
 impl Pair {
-    pub(super) fn joins_part(&self, part: &Part, component: &Component) -> bool {
+    pub(super) fn joins_part(&self, part: &ObservedComponent, component: &Component) -> bool {
         self.observed == part.name && is_called(component, &self.designed)
     }
 
@@ -63,7 +63,7 @@ impl Pairing {
     pub fn new(model: &Model, seen: &Observation, pairs: &[Pair]) -> Self {
         let all = &model.components;
         let select = |fits: &dyn Fn(usize) -> bool| (0..all.len()).filter(|one| fits(*one)).collect::<Vec<_>>();
-        let exact = |part: &Part| {
+        let exact = |part: &ObservedComponent| {
             let paired = select(&|one| pairs.iter().any(|pair| pair.joins_part(part, &all[one])));
             if paired.is_empty() { select(&|one| is_called(&all[one], &part.name)) } else { paired }
         };
@@ -107,7 +107,7 @@ fn runs_in(guest: &Component, host: &Component) -> bool {
 }
 
 /// Traces know a store by its product, and designs by its purpose, so only a different product tells them apart.
-fn may_be_store(part: &Part, component: &Component) -> bool {
+fn may_be_store(part: &ObservedComponent, component: &Component) -> bool {
     let Some(product) = part.product.as_deref().map(key) else { return false };
     let is_product = |word: &str| {
         let word = key(word);

@@ -7,7 +7,7 @@ use architecture::compose::kind_of_name;
 
 use super::span::{Kind, Span};
 use super::traces;
-use crate::{Observation, Part, ReadError, names};
+use crate::{Observation, ObservedComponent, ReadError, names};
 
 /// They take 128 MB, and come from several gigabytes of usual traces.
 const MAX_SPANS: usize = 4_000_000;
@@ -73,10 +73,10 @@ impl Collector {
     }
 
     fn service(&mut self, name: &str) -> Result<u16, ReadError> {
-        self.part(Part { name: names::plain(name), kind: ComponentKind::Service, is_address: false, product: None })
+        self.part(ObservedComponent { name: names::plain(name), kind: ComponentKind::Service, is_address: false, product: None })
     }
 
-    fn part(&mut self, part: Part) -> Result<u16, ReadError> {
+    fn part(&mut self, part: ObservedComponent) -> Result<u16, ReadError> {
         let key = (part.is_address, part.name.clone());
         if let Some(&known) = self.parts.get(&key) {
             if part.product.is_some() {
@@ -85,7 +85,7 @@ impl Collector {
             return Ok(known);
         }
         if part.is_address && !part.name.is_empty() && self.parts.len() >= MAX_ADDRESSES {
-            return self.part(Part { name: String::new(), ..part });
+            return self.part(ObservedComponent { name: String::new(), ..part });
         }
         let index = next_index(self.parts.len()).ok_or(ReadError::TooMany(NONE.into(), "names of services and stores"))?;
         self.parts.insert(key, index);

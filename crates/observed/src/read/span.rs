@@ -7,7 +7,7 @@ use architecture::compose::kind_of_name;
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::{Part, names};
+use crate::{ObservedComponent, names};
 
 #[derive(Default, Deserialize)]
 pub struct Resource {
@@ -109,10 +109,15 @@ impl Span {
     }
 
     /// Returns what the span says is at its other end.
-    pub fn peer(&self) -> Option<Part> {
+    pub fn peer(&self) -> Option<ObservedComponent> {
         let named = self.attributes.first(&["service.peer.name", "peer.service"]);
         let part = |name: &str, kind, product: Option<&str>| {
-            Some(Part { name: names::plain(named.unwrap_or(name)), kind, is_address: false, product: product.map(names::plain) })
+            Some(ObservedComponent {
+                name: names::plain(named.unwrap_or(name)),
+                kind,
+                is_address: false,
+                product: product.map(names::plain),
+            })
         };
         match (self.kind(), self.attributes.first(&["messaging.system"]), self.store()) {
             (Kind::Client | Kind::Producer | Kind::Consumer, Some(broker), _) => part(broker, ComponentKind::Queue, Some(broker)),
@@ -126,7 +131,7 @@ impl Span {
             (Kind::Client, ..) => {
                 let in_url = || self.attributes.first(&["url.full", "http.url"]).and_then(names::address_in);
                 let host = names::host(self.attributes.first(&["server.address", "net.peer.name"]).or_else(in_url).unwrap_or_default());
-                Some(Part { name: host.into(), kind: ComponentKind::Service, is_address: true, product: None })
+                Some(ObservedComponent { name: host.into(), kind: ComponentKind::Service, is_address: true, product: None })
             }
             _ => None,
         }

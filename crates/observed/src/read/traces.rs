@@ -6,7 +6,7 @@ use architecture::{ComponentKind, DependencyMode};
 
 use super::collector::{MAX_ARROWS, NONE, Record};
 use super::span::Kind;
-use crate::{Arrow, Entry, Observation, Part, ReadError, names};
+use crate::{Arrow, Entry, Observation, ObservedComponent, ReadError, names};
 
 type Operations = BTreeMap<u16, String>;
 type Arrows = BTreeSet<(Arrow, DependencyMode)>;
@@ -56,7 +56,7 @@ pub fn count(mut spans: Vec<Record>, operations: &Operations, seen: &mut Observa
 struct Trace<'a> {
     /// Sorted by parent.
     spans: &'a [Record],
-    parts: &'a [Part],
+    parts: &'a [ObservedComponent],
 }
 
 impl Trace<'_> {

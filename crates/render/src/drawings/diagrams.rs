@@ -18,7 +18,7 @@ use architecture::parse::parse_model;
 use model::anchor::WHOLE_DIAGRAM;
 
 use self::drawing::{Drawing, MAX_SCANNED_BYTES, source_of};
-use self::part::Part;
+use self::part::PlacedPart;
 use crate::tree::{self, Block};
 use crate::utf16::Utf16Offsets;
 
@@ -40,7 +40,7 @@ pub struct Diagrams {
     /// The Mermaid blocks, in order.
     pub(crate) drawings: Vec<Drawing>,
     /// The parts of all `architecture` blocks, which are drawn as one.
-    pub(crate) model: Vec<Part>,
+    pub(crate) model: Vec<PlacedPart>,
 }
 
 impl Diagrams {
@@ -59,7 +59,7 @@ impl Diagrams {
         self.part_at(bytes).map(|part| part.name.as_str()).or_else(|| self.drawing_at(bytes).map(|_| WHOLE_DIAGRAM))
     }
 
-    pub(crate) fn part_at(&self, bytes: &Range<usize>) -> Option<&Part> {
+    pub(crate) fn part_at(&self, bytes: &Range<usize>) -> Option<&PlacedPart> {
         let parts = self.drawing_at(bytes).map_or(&self.model, |drawing| &drawing.parts);
         parts.iter().filter(|part| contains(&part.reach, bytes)).min_by_key(|part| part.span.len())
     }

@@ -1,7 +1,7 @@
 //! Keeps new blocks between blocks, even if the other side has moved the unit that they were inserted next to.
 
 use super::order::{Move, invert};
-use super::side::{Insertion, Part, Side, Slot};
+use super::side::{Insertion, RunPart, Side, Slot};
 use super::units::Unit;
 
 pub struct Anchors<'a> {
@@ -21,8 +21,8 @@ impl<'a> Anchors<'a> {
         }
         let block = |unit: usize| {
             let host = match other.deleted[unit] {
-                Some(Part::Head(host) | Part::Tail(host)) => host,
-                Some(Part::Middle(_)) | None => unit,
+                Some(RunPart::Head(host) | RunPart::Tail(host)) => host,
+                Some(RunPart::Middle(_)) | None => unit,
             };
             other.matching.to_side[host].map(|index| units[index].block)
         };
@@ -34,9 +34,9 @@ impl<'a> Anchors<'a> {
     /// Returns the base unit that an insertion is placed next to, and its slot there.
     pub fn place(&self, &Insertion { anchor, slot, part, .. }: &Insertion) -> (usize, Slot) {
         let (host, host_slot) = match part {
-            Part::Head(host) => (host, Slot::Continuation),
-            Part::Middle(host) => (host, Slot::Blocks),
-            Part::Tail(host) => (host, Slot::BlockStart),
+            RunPart::Head(host) => (host, Slot::Continuation),
+            RunPart::Middle(host) => (host, Slot::Blocks),
+            RunPart::Tail(host) => (host, Slot::BlockStart),
         };
         // A replacement stays behind if the other side has taken away only what it replaces.
         let (anchor, slot) =

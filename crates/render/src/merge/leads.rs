@@ -1,7 +1,7 @@
 //! Chooses the gap and marker before each unit of the merged text, where it may have a neighbour that it has in neither side.
 
 use super::rows::Row;
-use super::side::Part;
+use super::side::RunPart;
 use super::units::{Kind, PADDING, Unit};
 use super::{BASE, MINE, THEIRS, Texts, winner};
 
@@ -88,7 +88,7 @@ impl<'a> Leads<'a> {
             return (lead.gap, marker);
         };
         let tail =
-            |row: &Row| row.parts.into_iter().flatten().find(|part| matches!(part, Part::Tail(_))).filter(|_| row.units[BASE].is_none());
+            |row: &Row| row.parts.into_iter().flatten().find(|part| matches!(part, RunPart::Tail(_))).filter(|_| row.units[BASE].is_none());
         if tail(previous).is_some() && tail(row).is_some() {
             let next = &self.texts[side][index + 1];
             return (next.gap, if next.kind == Kind::Sentence { next.marker } else { marker });

@@ -8,7 +8,7 @@ use model::conflict::ConflictKind;
 
 use super::anchors::Anchors;
 use super::cells::MergedCells;
-use super::side::{Insertion, Part, Side, Slot};
+use super::side::{Insertion, RunPart, Side, Slot};
 use super::units::Unit;
 use super::{BASE, MINE, THEIRS, Texts, order};
 
@@ -17,7 +17,7 @@ pub struct Row {
     /// The unit's index in each text that has it.
     pub units: [Option<usize>; 3],
     /// For each side, the deletion or insertion that the unit is part of.
-    pub parts: [Option<Part>; 2],
+    pub parts: [Option<RunPart>; 2],
     /// Why the row is a conflict, if it is.
     pub clash: Option<ConflictKind>,
     /// A table row that both sides edited, with the cells of both.

@@ -8,7 +8,7 @@ use super::units::{Kind, Unit};
 
 /// A run of deleted or inserted units has up to three parts, which belong to different neighbours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Part {
+pub enum RunPart {
     /// The units in the same block as this base unit, which precedes them.
     Head(usize),
     /// The whole blocks that follow this base unit.
@@ -38,7 +38,7 @@ pub struct Insertion {
     /// The base unit that the slot refers to.
     pub anchor: usize,
     pub slot: Slot,
-    pub part: Part,
+    pub part: RunPart,
     /// The side's units.
     pub units: Range<usize>,
 }
@@ -49,7 +49,7 @@ pub struct Side {
     pub order: Vec<usize>,
     pub insertions: Vec<Insertion>,
     /// For each deleted base unit, its part. A deletion and an insertion with the same part are a replacement.
-    pub deleted: Vec<Option<Part>>,
+    pub deleted: Vec<Option<RunPart>>,
     /// For each base unit, whether other units took its place.
     pub replaced: Vec<bool>,
     /// For each base unit, how many before it are deleted.
@@ -59,7 +59,7 @@ pub struct Side {
 impl Side {
     pub fn new(base: &[Unit<'_>], units: &[Unit<'_>], matching: Matching) -> Self {
         let runs = unmatched_runs(&matching.to_side).flat_map(|run| parts(base, run.clone(), run.start - 1, run.end));
-        let deletions: HashMap<Part, Range<usize>> = runs.collect();
+        let deletions: HashMap<RunPart, Range<usize>> = runs.collect();
         let mut deleted = vec![None; base.len()];
         for (part, range) in &deletions {
             deleted[range.clone()].fill(Some(*part));
@@ -72,8 +72,8 @@ impl Side {
         let mut places: Vec<(Option<usize>, bool)> = matching.to_side.iter().map(|place| (*place, false)).collect();
         for (part, range) in deletions {
             places[range].fill(match part {
-                Part::Head(host) | Part::Tail(host) => (matching.to_side[host], false),
-                Part::Middle(host) => (last_of_block(base[host].block..host + 1, units, &matching), true),
+                RunPart::Head(host) | RunPart::Tail(host) => (matching.to_side[host], false),
+                RunPart::Middle(host) => (last_of_block(base[host].block..host + 1, units, &matching), true),
             });
         }
         let mut order: Vec<usize> = (0..base.len()).collect();
@@ -99,14 +99,14 @@ fn last_of_block(block: Range<usize>, units: &[Unit<'_>], matching: &Matching) -
 }
 
 /// Splits a run of units into its parts. `before` and `after` are the base units around it.
-fn parts(units: &[Unit<'_>], run: Range<usize>, before: usize, after: usize) -> impl Iterator<Item = (Part, Range<usize>)> + use<> {
+fn parts(units: &[Unit<'_>], run: Range<usize>, before: usize, after: usize) -> impl Iterator<Item = (RunPart, Range<usize>)> + use<> {
     let head = run.start + units[run.clone()].partition_point(|unit| unit.block < run.start);
     let tail = units[run.end].block.clamp(head, run.end);
-    let parts = [(Part::Head(before), run.start..head), (Part::Middle(before), head..tail), (Part::Tail(after), tail..run.end)];
+    let parts = [(RunPart::Head(before), run.start..head), (RunPart::Middle(before), head..tail), (RunPart::Tail(after), tail..run.end)];
     parts.into_iter().filter(|(_, range)| !range.is_empty())
 }
 
-fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<Part, Range<usize>>) -> Vec<Insertion> {
+fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<RunPart, Range<usize>>) -> Vec<Insertion> {
     let mut insertions = Vec::new();
     for run in unmatched_runs(&matching.to_base) {
         let (Some(before), Some(after)) = (matching.to_base[run.start - 1], matching.to_base[run.end]) else { continue };
@@ -116,15 +116,15 @@ fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<
             };
             match (deletions.get(&part), part) {
                 (Some(deleted), _) => insert(deleted.start, Slot::Replacement, range),
-                (None, Part::Head(_)) => {
+                (None, RunPart::Head(_)) => {
                     let group = start_of_next_group(units, &range).unwrap_or(range.end);
                     insert(before, Slot::Continuation, range.start..group);
                     insert(after, Slot::BlockStart, group..range.end);
                 }
-                (None, Part::Tail(_)) => insert(after, Slot::BlockStart, range),
-                (None, Part::Middle(_)) => {
-                    let block_end = deletions.get(&Part::Head(before)).map_or(before, |deleted| deleted.end - 1);
-                    let next_block = deletions.get(&Part::Tail(after)).map_or(after, |deleted| deleted.start);
+                (None, RunPart::Tail(_)) => insert(after, Slot::BlockStart, range),
+                (None, RunPart::Middle(_)) => {
+                    let block_end = deletions.get(&RunPart::Head(before)).map_or(before, |deleted| deleted.end - 1);
+                    let next_block = deletions.get(&RunPart::Tail(after)).map_or(after, |deleted| deleted.start);
                     let heading = range.clone().find(|unit| level(&units[*unit]).is_some()).unwrap_or(range.end);
                     insert(block_end, Slot::Blocks, range.start..heading);
                     if is_subsection(units, heading, range.end) {

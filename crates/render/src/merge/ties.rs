@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use model::conflict::ConflictKind;
 
 use super::rows::Row;
-use super::side::Part;
+use super::side::RunPart;
 use super::units::{Kind, Unit};
 use super::{BASE, Leaves, MINE, THEIRS, Texts};
 
@@ -32,7 +32,7 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
         tie(&|row| list(row).is_some(), &|one, next| list(one) == list(next));
     }
     for side in [MINE, THEIRS] {
-        let deletions: HashSet<Part> =
+        let deletions: HashSet<RunPart> =
             rows.iter().filter(|row| row.units[BASE].is_some()).filter_map(|row| row.parts[side - MINE]).collect();
         let is_in_place = |row: &Row| row.units[BASE].is_some() || row.parts[side - MINE].is_some();
         tie(&is_in_place, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
@@ -51,7 +51,7 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
 }
 
 /// Returns whether two rows are one deletion, replacement or new block, or perhaps a sentence or key that was split or joined.
-fn is_one_change(texts: Texts<'_>, side: usize, deletions: &HashSet<Part>, rows: [&Row; 2]) -> bool {
+fn is_one_change(texts: Texts<'_>, side: usize, deletions: &HashSet<RunPart>, rows: [&Row; 2]) -> bool {
     let is_edited = |row: &Row| row.unit(texts, BASE).zip(row.unit(texts, side)).is_some_and(|(base, unit)| base.key != unit.key);
     let are_related = |text: usize| match rows.map(|row| row.unit(texts, text)) {
         [Some(key), Some(next)] if key.is_front_matter => next.is_front_matter && next.depth > key.depth,

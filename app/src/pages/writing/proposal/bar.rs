@@ -20,7 +20,7 @@ pub(crate) use self::text_menu::TextItems;
 use self::text_menu::{TextMenu, has_text_menu};
 use self::title::PageTitle;
 use super::context::ProposalPageContext;
-use super::part::{LazyPart, Part};
+use super::part::{LazyPart, PagePart};
 use crate::components::{Badge, DesignBadge, Icon, Menu, ShareButton, SharePopover, StatusBadge, StatusLine, Tone, focus_first};
 use crate::pages::frame::DrawerButtons;
 use crate::pages::links;
@@ -37,7 +37,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
             <PageTitle/>
             <Status/>
             <Show when=move || ctx.page.with(has_text_menu)><TextMenu/></Show>
-            <div class="switch-place"><LazyPart part=Part::ChangesSwitch/></div>
+            <div class="switch-place"><LazyPart part=PagePart::ChangesSwitch/></div>
             <div class="bar-state">
                 <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
                 <div class="presence" node_ref=ctx.presence></div>
@@ -48,7 +48,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
             <ShareButton team=ctx.team.get_value()/>
             <MainButton/>
-            <Menu id="proposal-menu" label><LazyPart part=Part::ActionItems/></Menu>
+            <Menu id="proposal-menu" label><LazyPart part=PagePart::ActionItems/></Menu>
         </header>
         <Share/>
     }

@@ -9,7 +9,7 @@ use super::Run;
 use crate::Result;
 use crate::api::answers::DecisionRecord;
 use crate::api::{Api, DesignRef, unexpected};
-use crate::name::Part;
+use crate::name::TextName;
 
 pub struct Version {
     pub accepted: AcceptedFile,
@@ -49,7 +49,7 @@ pub async fn load(api: &Api, place: &DesignRef, latest: i32, path: &str) -> Resu
     let mut versions = Vec::new();
     for version in 1..=latest {
         let record: DecisionRecord = api.get(&format!("{}/decisions/{version}", place.path())).await?;
-        let (text, pictures) = export::as_file(path, &api.find_text(place, Some(Part::Version(version))).await?.0, &record.pictures);
+        let (text, pictures) = export::as_file(path, &api.find_text(place, Some(TextName::Version(version))).await?.0, &record.pictures);
         let accepted = AcceptedFile { version, text_hash: archive::describe(path, &text).text_hash, pictures: record.pictures.clone() };
         versions.push(Version {
             accepted,

@@ -15,7 +15,7 @@ use super::{Outcome, Run};
 use crate::api::answers::Proposal;
 use crate::api::{DesignRef, unexpected};
 use crate::cli::files::resolve;
-use crate::name::Part;
+use crate::name::TextName;
 use crate::{Error, Result, io};
 
 impl Run<'_> {
@@ -134,7 +134,7 @@ impl Run<'_> {
     }
 
     async fn message(&self, place: &DesignRef, Version { accepted, record, .. }: &Version) -> Result<String> {
-        let proposal = self.sender.api.find_proposal(place, Some(Part::Proposal(record.proposal))).await?;
+        let proposal = self.sender.api.find_proposal(place, Some(TextName::Proposal(record.proposal))).await?;
         let title = self.sender.api.get::<Proposal>(&format!("/proposals/{}", proposal.id)).await?.title;
         // On one line, nobody's words can pass for a trailer.
         let line = |words: &str| words.split_whitespace().collect::<Vec<_>>().join(" ");

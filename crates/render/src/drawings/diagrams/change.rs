@@ -4,7 +4,7 @@ use mermaid::compare::{Fate, Union, changes};
 use serde_json::{Value, json};
 
 use super::drawing::Drawing;
-use super::part::Part;
+use super::part::PlacedPart;
 use crate::changes::diff;
 use crate::hidden::unseen;
 use crate::html::{escape, sanitise};
@@ -20,8 +20,8 @@ pub struct DiagramChange<'d> {
 /// A part before and after, and its sign if the two differ.
 #[derive(Clone, Copy)]
 pub struct Sides<'d> {
-    pub old: Option<&'d Part>,
-    new: Option<&'d Part>,
+    pub old: Option<&'d PlacedPart>,
+    new: Option<&'d PlacedPart>,
     sign: Option<char>,
 }
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use mermaid::{Diagram, Kind};
 
-use super::part::{Part, reach};
+use super::part::{PlacedPart, reach};
 use crate::tree::{Block, Inline, Run, TextSpan};
 
 /// A text's further diagrams offer no parts, because a list of parts is many times as long as its source.
@@ -17,7 +17,7 @@ pub struct Drawing {
     /// `None` unless all of the source is understood.
     pub diagram: Option<Diagram>,
     /// In the order of [`Diagram::parts`].
-    pub parts: Vec<Part>,
+    pub parts: Vec<PlacedPart>,
 }
 
 impl Drawing {
@@ -27,7 +27,7 @@ impl Drawing {
         *budget = budget.saturating_sub(source.len());
         let diagram = if *budget > 0 { mermaid::scan(&source).filter(|diagram| diagram.unread == 0) } else { None };
         let runs = Runs::of(block);
-        let place = |diagram: &Diagram, part: &mermaid::Part| Part {
+        let place = |diagram: &Diagram, part: &mermaid::DiagramPart| PlacedPart {
             name: diagram.name(part),
             key: (part.id.clone(), part.target.clone()),
             label: mermaid::plain(&part.label),
@@ -40,7 +40,7 @@ impl Drawing {
     }
 
     /// Returns what the text knows of a scanned part.
-    pub fn placed(&self, part: &mermaid::Part) -> Option<&Part> {
+    pub fn placed(&self, part: &mermaid::DiagramPart) -> Option<&PlacedPart> {
         self.parts.get(self.diagram.as_ref()?.parts().position(|other| std::ptr::eq(other, part))?)
     }
 }

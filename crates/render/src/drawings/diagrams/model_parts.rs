@@ -5,12 +5,12 @@ use std::ops::Range;
 use architecture::occurrences::{NameOccurrence, occurrences_in};
 use architecture::{Dependency, Element, Model};
 
-use super::part::{Part, reach};
+use super::part::{PlacedPart, reach};
 
 /// Returns the components and then the dependencies, in the model's order.
-pub fn model_parts(text: &str, model: &Model) -> Vec<Part> {
+pub fn model_parts(text: &str, model: &Model) -> Vec<PlacedPart> {
     let names = occurrences_in(text, model);
-    let part = |name, key, span| Part { name, key, label: String::new(), group: None, reach: reach(text, &span), span };
+    let part = |name, key, span| PlacedPart { name, key, label: String::new(), group: None, reach: reach(text, &span), span };
     let boxes =
         model.components.iter().map(|one| part(one.title().into(), (one.name.clone(), None), one.notes.span.from..one.notes.span.to));
     let arrows = model.dependencies.iter().enumerate().map(|(index, one)| {

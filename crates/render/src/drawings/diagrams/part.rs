@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::html::escape;
 use crate::utf16::Utf16Offsets;
 
-pub struct Part {
+pub struct PlacedPart {
     pub name: String,
     /// A box's id, or the ids at an arrow's ends.
     pub key: (String, Option<String>),
@@ -21,7 +21,7 @@ pub struct Part {
     pub reach: Range<usize>,
 }
 
-impl Part {
+impl PlacedPart {
     pub fn to_json(&self, units: &Utf16Offsets<'_>) -> Value {
         let [span, reach] = [&self.span, &self.reach].map(|bytes| [units.at(bytes.start), units.at(bytes.end)]);
         let Self { name, key: (id, target), label, group, .. } = self;
@@ -35,7 +35,7 @@ pub fn reach(text: &str, span: &Range<usize>) -> Range<usize> {
 }
 
 /// Returns ` data-parts="…"`, or nothing if there are no parts.
-pub fn parts_attribute(parts: &[Part], units: &Utf16Offsets<'_>) -> String {
+pub fn parts_attribute(parts: &[PlacedPart], units: &Utf16Offsets<'_>) -> String {
     if parts.is_empty() { String::new() } else { json_attribute("data-parts", &parts.iter().map(|part| part.to_json(units)).collect()) }
 }
 

@@ -8,7 +8,7 @@ use mermaid::compare::align;
 
 use super::Diagrams;
 use super::drawing::Drawing;
-use super::part::Part;
+use super::part::PlacedPart;
 use crate::utf16::Utf16Offsets;
 
 /// In UTF-16 units.
@@ -36,7 +36,7 @@ impl Successors {
         let mut pairs = Pairs::default();
         pairs.add_unique(&old.model, &new.model, |part| &part.key);
         // A component's name is its label too, so a component without a namesake is left to the comparison of words.
-        let mut known: Vec<&Part> = old.model.iter().filter(|part| pairs.0.contains_key(&part.span)).collect();
+        let mut known: Vec<&PlacedPart> = old.model.iter().filter(|part| pairs.0.contains_key(&part.span)).collect();
         for drawing in old.drawings.iter().filter(|drawing| drawing.diagram.is_some()) {
             let mut found = new.overlapping(&to.byte_range(carry(units(from, &drawing.span))));
             if let (Some(other), None) = (found.next(), found.next())
@@ -45,7 +45,7 @@ impl Successors {
                 known.extend(&drawing.parts);
             }
         }
-        let successor = |part: &Part| Successor {
+        let successor = |part: &PlacedPart| Successor {
             span: units(from, &part.span),
             reach: units(from, &part.reach),
             to: pairs.0.get(&part.span).map(|span| units(to, span)),
@@ -90,9 +90,9 @@ impl Pairs {
     }
 
     /// Pairs the parts that are still free and are the only ones with their identity on both sides.
-    fn add_unique<'p, K: Hash + Eq>(&mut self, old: &'p [Part], new: &'p [Part], identity: impl Fn(&'p Part) -> K) {
+    fn add_unique<'p, K: Hash + Eq>(&mut self, old: &'p [PlacedPart], new: &'p [PlacedPart], identity: impl Fn(&'p PlacedPart) -> K) {
         let taken: HashSet<_> = self.0.values().collect();
-        let mut groups: HashMap<K, [Vec<&Part>; 2]> = HashMap::new();
+        let mut groups: HashMap<K, [Vec<&PlacedPart>; 2]> = HashMap::new();
         let free = old.iter().filter(|part| !self.0.contains_key(&part.span)).map(|part| (0, part));
         for (side, part) in free.chain(new.iter().filter(|part| !taken.contains(&part.span)).map(|part| (1, part))) {
             groups.entry(identity(part)).or_default()[side].push(part);

@@ -11,7 +11,7 @@ use model::thread::Thread;
 use super::changes_switch::use_changes;
 use crate::components::Icon;
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::part::{LazyPart, Part};
+use crate::pages::writing::proposal::part::{LazyPart, PagePart};
 use crate::pages::writing::proposal::view::text_name;
 
 /// A new design has only one text until revision 1, so the menu's entries stand under ⋯.
@@ -36,7 +36,7 @@ pub(super) fn TextMenu() -> impl IntoView {
             <Icon name="chevron-down"/>
         </button>
         <div class="menu start" id="text-menu" popover="auto" role="group" aria-label="Text to show">
-            <LazyPart part=Part::TextItems/>
+            <LazyPart part=PagePart::TextItems/>
         </div>
     }
     .into_any()
