@@ -1,7 +1,7 @@
 # `make run` serves Quorum on http://127.0.0.1:3000; `make test` proves what it does. The work is in make/: one script each,
 # with its parts in a folder.
 
-.PHONY: run test test-slow check format audit prove browser engines release package operations dev cluster queries bench fuzz looks pictures
+.PHONY: run test test-slow check format audit prove browser engines release package operations dev cluster types queries bench fuzz looks pictures
 
 run:      ; @PORT=$(PORT) bash make/run.sh
 test:     ; @ONLY=$(ONLY) IN=$(IN) SHUFFLE=$(SHUFFLE) bash make/test.sh
@@ -17,6 +17,7 @@ package:  ; @bash make/package.sh
 operations: ; @ONLY=$(ONLY) QUORUM=$(QUORUM) bash make/operations.sh
 dev:      ; @PORT=$(PORT) node make/dev.mjs
 cluster:  ; @PORT=$(PORT) bash make/cluster.sh
+types:    ; @bash make/needs.sh lints && bash make/types.sh
 queries:  ; @bash make/queries.sh
 bench:    ; @bash make/bench.sh
 fuzz:     ; @bash make/fuzz.sh $(SECONDS)

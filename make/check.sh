@@ -38,6 +38,9 @@ features=$(grep -rn 'cfg(feature' app/src | wc -l)
 node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for migrations is broken: see 'node --test make/checks/migrations.test.mjs'."
 node make/checks/migrations.mjs
 
+stage "the types that Rust declares for TypeScript"
+bash make/types.sh --check
+
 stage "Clippy and queries${LINTED:+, building the tests}"
 # Only a release builds the splitter.
 cargo clippy --quiet --package wasm-parts --features split -- -Dwarnings

@@ -19,7 +19,6 @@ pub use document::mount_point::MountPoint;
 pub use document::outline::{Outline, OutlineState, SectionMarks, Tick};
 pub use document::position::ReadingPosition;
 pub use document::status_line::StatusLine;
-pub use document::text_event::TextEvent;
 pub use document::title::BarTitle;
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;

@@ -38,16 +38,19 @@ pub enum BodyLimit {
 }
 
 /// Declares each operation's struct and implements [`Operation`] for it. `rest` takes fields of [`Endpoint`], and needs `ToSchema`.
+/// `typescript: true` marks an operation that the browser's TypeScript calls, which `make/typescript` must also list.
 macro_rules! operations {
     ($(
         $(#[$($attribute:tt)*])*
         $name:ident { $($(#[$($field_attribute:tt)*])* $field:ident: $type:ty),* $(,)? } -> $output:ty
         $(, rpc: $rpc:literal)?
+        $(, typescript: $typescript:tt)?
         $(, continue_as: $continue_as:literal)?
         $(, limit: $limit:ident)?
         $(, rest: { $($key:ident: $value:expr,)* })?;
     )*) => {$(
         #[derive(Clone, serde::Serialize, serde::Deserialize)]
+        $(#[cfg_attr(all(feature = "typescript", $typescript), derive(ts_rs::TS), ts(optional_fields = nullable))])?
         $(#[$($attribute)*])*
         pub struct $name {
             $($(#[$($field_attribute)*])* pub $field: $type,)*

@@ -12,6 +12,7 @@ use super::{Component, ComponentKind, Model};
 
 /// A suggested word.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Completion {
     pub word: String,
     /// A short description.

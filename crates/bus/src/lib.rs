@@ -21,6 +21,7 @@ const BACKLOG: usize = 1024;
 
 /// A notice that something changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "noun", rename_all = "snake_case")]
 pub enum Hint {
     /// A proposal's page, revisions, reviews or gate. Sent to team members.

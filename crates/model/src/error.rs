@@ -5,6 +5,7 @@ use thiserror::Error;
 
 /// An error that a use case returns. Each variant maps to an HTTP status.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum AppError {
     /// 401: no one is signed in, or the token is invalid.

@@ -1,5 +1,6 @@
 //! Domain types and their pure rules: no I/O, no clock, no randomness.
 
+pub mod bridge;
 mod discussion;
 pub mod error;
 #[cfg(any(test, feature = "test-util"))]

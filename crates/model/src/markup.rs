@@ -8,6 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Sanitised HTML. It is reference-counted because a long text's HTML is megabytes and is cloned many times on its way into a page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Markup(Arc<str>);
 
 impl Markup {

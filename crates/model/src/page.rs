@@ -9,6 +9,7 @@ pub const DIALOG_PARAMETER: &str = "dialog";
 
 /// A page of a list, and the cursor of the next page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Page<T> {
     pub items: Vec<T>,
     /// An opaque cursor to pass as `after`; `None` on the last page.

@@ -24,6 +24,7 @@ use super::sentence::say_day;
 
 /// A reviewer's verdict on a revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
     Approve,
@@ -68,6 +69,7 @@ impl std::str::FromStr for Verdict {
 
 /// The status of a review.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewStatus {
     /// It is current.
@@ -86,6 +88,7 @@ pub enum ReviewStatus {
 
 /// A published review.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Review {
     pub id: ReviewId,
     pub by: Person,
@@ -96,6 +99,7 @@ pub struct Review {
     /// The summary as Markdown.
     pub summary: String,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     pub standing: ReviewStatus,
     /// Whether the reviewer has written in the proposal, so that their approval does not count.
@@ -108,6 +112,7 @@ pub struct Review {
 
 /// An approval that its reviewer can carry forward to the newest revision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CarriableApproval {
     /// The approved revision.
     pub from: i32,
@@ -119,6 +124,7 @@ pub struct CarriableApproval {
 
 /// A person who was asked to review, or who reviewed without being asked.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Reviewer {
     pub person: Person,
     /// Why they are a reviewer: "Asked by Ada; in @security".
@@ -132,6 +138,7 @@ pub struct Reviewer {
     pub awaited: bool,
     /// When the wait began.
     #[serde(with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub since: Option<OffsetDateTime>,
     /// Their current verdict and its revision.
     pub verdict: Option<(Verdict, i32)>,
@@ -145,16 +152,19 @@ pub struct Reviewer {
 
 /// A person whose turn it is for something other than a review, such as an author who has to respond to one.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PendingTurn {
     pub person: Person,
     /// The reason: "Rita requested changes on revision 2".
     pub why: String,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub since: OffsetDateTime,
 }
 
 /// A proposal's reviewers, reviews and gate.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReviewBoard {
     pub reviewers: Vec<Reviewer>,
     /// The people whose turn it is for something else, sorted by name. Empty once the gate is met.
@@ -197,6 +207,7 @@ pub struct ReviewBoard {
 
 /// A date in the team's time zone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Day {
     /// `2027-01-31`.
     pub date: String,
@@ -218,6 +229,7 @@ impl Day {
 
 /// What the sender of a revision wants from the caller.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RequestNote {
     pub revision: i32,
     pub by: Person,
@@ -231,6 +243,7 @@ pub struct RequestNote {
 
 /// Text whose authors are unknown: browsers sent it back after a restore from a backup, or it came from a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReturnedText {
     /// The seq of its last edit.
     pub seq: i64,

@@ -1,6 +1,6 @@
 //! Tests of the events that the editor and the reader send to the page.
 
-use app::components::TextEvent;
+use model::bridge::events::TextEvent;
 
 #[test]
 fn every_editor_event_deserialises() {

@@ -1,49 +1,16 @@
 //! The passages that the editor or the reader highlights.
 
 use leptos::prelude::*;
+use model::bridge::marks::{MarkEdit, MarkSuggestion, ThreadMark};
 use model::ids::ThreadId;
 use model::outgoing::{Act, Outgoing};
 use model::rail::find_place;
 use model::revision::ComparisonSide;
 use model::selection::ShownTexts;
-use model::suggestion::{AnchoredEdit, Suggestion, SuggestionState};
+use model::suggestion::{AnchoredEdit, Suggestion};
 use model::thread::{Anchor, Kind, PointState, Thread, ThreadPlace, ThreadTarget};
-use serde::Serialize;
 
 use crate::components::{MarginState, ThreadedText};
-
-/// A passage to highlight. The editor uses the relative positions and the reader uses the offsets.
-#[derive(Serialize)]
-struct ThreadMark<'a> {
-    id: ThreadId,
-    from: u32,
-    to: u32,
-    old: Option<(u32, u32)>,
-    start: &'a str,
-    end: &'a str,
-    kind: &'static str,
-    resolved: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    suggestion: Option<MarkSuggestion<'a>>,
-}
-
-/// A thread's suggestion, which the editor shows inline.
-#[derive(Serialize)]
-struct MarkSuggestion<'a> {
-    mine: bool,
-    state: SuggestionState,
-    outdated: bool,
-    edits: Vec<MarkEdit<'a>>,
-}
-
-/// One edit of a suggestion. Its positions are empty if it is detached.
-#[derive(Serialize)]
-struct MarkEdit<'a> {
-    start: &'a str,
-    end: &'a str,
-    original: &'a str,
-    replacement: &'a str,
-}
 
 fn to_mark_suggestion(suggestion: &Suggestion) -> MarkSuggestion<'_> {
     let Suggestion { mine, state, edits, .. } = suggestion;

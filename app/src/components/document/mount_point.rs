@@ -2,11 +2,11 @@
 
 use js_sys::Function;
 use leptos::prelude::*;
+use model::bridge::events::TextEvent;
 use model::selection::ShownTexts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-use super::text_event::TextEvent;
 use crate::components::{MarginState, ThreadedText};
 use crate::editor::Mounted;
 

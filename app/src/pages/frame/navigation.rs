@@ -4,11 +4,11 @@ use leptos::html;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use model::account::{Me, Membership, Person, RecentDesign};
+use model::bridge::options::DeviceUser;
 use model::ids::AccountId;
 use model::invisible::spell_out;
 use model::sample::Sample;
 use model::team_life::TeamState;
-use serde::Serialize;
 
 use super::sign_out::SignOutButton;
 use crate::components::{Avatar, Icon};
@@ -28,7 +28,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
     });
     follow_with_guide(me.sample.as_ref().map(|sample| sample.team.clone()), pathname);
     let Me { account, name, operator, teams, waiting, recent, sample, .. } = me;
-    let arrival = DeviceUser::to_json(account, &name, &teams, sample.as_ref());
+    let arrival = device_user_json(account, &name, &teams, sample.as_ref());
     Effect::new(move || editor::arrive(&arrival));
     let (active, resting): (Vec<_>, Vec<_>) = teams.into_iter().partition(|team| team.state == TeamState::Active);
     let (own, open): (Vec<_>, Vec<_>) = active.into_iter().partition(|team| team.is_member);
@@ -87,23 +87,11 @@ fn follow_with_guide(sample: Option<String>, pathname: Memo<String>) {
     });
 }
 
-/// The signed-in user, as the offline store needs them.
-#[derive(Serialize)]
-struct DeviceUser<'a> {
-    account: AccountId,
-    name: &'a str,
-    /// The teams that allow offline copies.
-    teams: Vec<&'a str>,
-    sample: Option<&'a Sample>,
-}
-
-impl<'a> DeviceUser<'a> {
-    fn to_json(account: AccountId, name: &'a str, teams: &'a [Membership], sample: Option<&'a Sample>) -> String {
-        // A copy carries the slug that its team had when it was stored.
-        let slugs = |team: &'a Membership| team.former_slugs.iter().chain([&team.slug]).map(String::as_str);
-        let teams = teams.iter().filter(|team| team.device_copies).flat_map(slugs).collect();
-        serde_json::to_string(&DeviceUser { account, name, teams, sample }).unwrap_or_default()
-    }
+fn device_user_json<'a>(account: AccountId, name: &'a str, teams: &'a [Membership], sample: Option<&'a Sample>) -> String {
+    // A copy carries the slug that its team had when it was stored.
+    let slugs = |team: &'a Membership| team.former_slugs.iter().chain([&team.slug]).map(String::as_str);
+    let teams = teams.iter().filter(|team| team.device_copies).flat_map(slugs).collect();
+    serde_json::to_string(&DeviceUser { account, name, teams, sample }).unwrap_or_default()
 }
 
 #[component]

@@ -5,11 +5,12 @@ use leptos::ev::MouseEvent;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos_meta::Title;
+use model::bridge::events::TextEvent;
 use model::proposal::RenderedText;
 use model::section::Heading;
 
 use self::page_menu::PageMenu;
-use crate::components::{Icon, MountPoint, Outline, OutlineState, ResourceView, TextEvent, page_resource};
+use crate::components::{Icon, MountPoint, Outline, OutlineState, ResourceView, page_resource};
 use crate::pages::params::text_param;
 use crate::{backend, editor};
 

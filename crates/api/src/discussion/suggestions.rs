@@ -14,11 +14,11 @@ operations! {
     /// Creates, updates or withdraws up to 100 suggestions, and returns the result for each. If the caller has drafts in the proposal, new
     /// suggestions become drafts too. Role: commenter. Conflicts: `too-many-threads`, `taken`.
     Suggest { proposal: ProposalId, suggested: Vec<SuggestionInput> } -> Vec<SuggestionSaveResult>,
-        rpc: "/rpc/suggestions/suggest", continue_as: true, limit: LongForm;
+        rpc: "/rpc/suggestions/suggest", typescript: true, continue_as: true, limit: LongForm;
 
     /// Returns the Markdown source of a selected passage. Role: commenter. Conflicts: `passage-changed`.
     QuoteSource { proposal: ProposalId, place: ThreadTarget, quote: String } -> String,
-        rpc: "/rpc/suggestions/source", continue_as: true, limit: LongForm;
+        rpc: "/rpc/suggestions/source", typescript: true, continue_as: true, limit: LongForm;
 
     /// Suggests a replacement for a selected passage, whose source must still be `original`. The thread's kind is ignored, and its
     /// body may be empty. Role: commenter. Conflicts: `passage-changed`, `too-many-threads`, `too-many-drafts`.

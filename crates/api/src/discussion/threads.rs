@@ -19,7 +19,7 @@ pub mod answers;
 
 operations! {
     /// Lists up to 500 threads of a proposal in text order, detached threads last. Includes the caller's drafts.
-    ListThreads { proposal: ProposalId } -> Vec<Thread>, rpc: "/rpc/threads/list", continue_as: true;
+    ListThreads { proposal: ProposalId } -> Vec<Thread>, rpc: "/rpc/threads/list", typescript: true, continue_as: true;
 
     /// Places the threads of [`ListThreads`] that have a passage in the text `to`, and in `from` if the two are compared.
     PlaceThreads { proposal: ProposalId, from: Option<ComparisonSide>, to: ComparisonSide } -> Vec<ThreadPlace>,
@@ -73,8 +73,9 @@ operations! {
         to: Option<AccountId>,
         /// In the team's time zone.
         #[serde(default, deserialize_with = "input::due_date", serialize_with = "input::write_date")]
+        #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
         due: Option<Date>,
-    } -> CommentId, rpc: "/rpc/threads/conclude", continue_as: true, limit: LongForm;
+    } -> CommentId, rpc: "/rpc/threads/conclude", typescript: true, continue_as: true, limit: LongForm;
 
     /// Edits the caller's comment. Earlier versions stay visible, except for a draft. Role: commenter. Conflicts: `too-many-edits`.
     #[derive(ToSchema)]

@@ -38,10 +38,10 @@ operations! {
         /// Without a choice, the diagram's title names the flow, and every participant but an actor can fail.
         #[serde(default)]
         choice: Option<SequenceChoice>,
-    } -> SequenceAnalysis, rpc: "/rpc/architectures/analyse_sequence", continue_as: true;
+    } -> SequenceAnalysis, rpc: "/rpc/architectures/analyse_sequence", typescript: true, continue_as: true;
 
     /// Lists the boxes, arrows and messages of a fenced Mermaid block that the editor shows, as JSON. Changes nothing.
-    ListDiagramParts { proposal: ProposalId, block: String } -> DiagramParts, rpc: "/rpc/architectures/diagram_parts", continue_as: true;
+    ListDiagramParts { proposal: ProposalId, block: String } -> DiagramParts, rpc: "/rpc/architectures/diagram_parts", typescript: true, continue_as: true;
 
     /// Adds a block with a sequence diagram's flow after that diagram, as `AnalyseSequence` gives it without a choice. Role: commenter.
     /// Conflicts: `diagram-gone`, `flow-exists`, `not-open`, `too-many-threads`.

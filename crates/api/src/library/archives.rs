@@ -22,10 +22,10 @@ mod plan;
 
 operations! {
     /// Reads what files say about themselves. Role: editor.
-    DescribeFiles { team: String, files: Vec<TextFile> } -> Vec<Facts>, rpc: "/rpc/archives/describe", continue_as: true, limit: File;
+    DescribeFiles { team: String, files: Vec<TextFile> } -> Vec<Facts>, rpc: "/rpc/archives/describe", typescript: true, continue_as: true, limit: File;
 
     /// Says what an import would do with each file, and changes nothing. Role: editor.
-    PlanImport { team: String, entries: Vec<Entry> } -> Plan, rpc: "/rpc/archives/plan", continue_as: true, limit: File;
+    PlanImport { team: String, entries: Vec<Entry> } -> Plan, rpc: "/rpc/archives/plan", typescript: true, continue_as: true, limit: File;
 
     /// Returns what an import or a sync compares its files with.
     #[derive(ToSchema)]
@@ -64,6 +64,7 @@ operations! {
         authors: Vec<Author>,
         /// Further addresses, such as those that `.mailmap` replaces. Members among them count as authors of a proposal.
         #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<String>>", optional))]
         other_addresses: Vec<String>,
         /// The names among `authors` that the design shows, such as all but a bot's. The others still count. If absent, it shows all.
         #[serde(default)]
@@ -92,8 +93,9 @@ operations! {
         repository: Option<String>,
         /// Whether only the caller can read it, until they add readers.
         #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
         restricted: bool,
-    } -> Imported, rpc: "/rpc/archives/import", continue_as: true, limit: Text, rest: {
+    } -> Imported, rpc: "/rpc/archives/import", typescript: true, continue_as: true, limit: Text, rest: {
         route: Post("/teams/{slug}/archive/designs"), id: "import_file", tag: "archives",
         summary: "Create a design from a file. Any state but `proposed` needs the `admin` scope, and is recorded as imported.",
         answer: Answer::json::<Self, Imported>(201, "The design"),
@@ -125,11 +127,12 @@ operations! {
         authors: Vec<Author>,
         /// Further addresses, such as those that `.mailmap` replaces. Members among them count as authors of a proposal.
         #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<String>>", optional))]
         other_addresses: Vec<String>,
         /// The version that the file was changed from. By default it was changed from the file as it was last sent.
         #[serde(default)]
         base: Option<i32>,
-    } -> Updated, rpc: "/rpc/archives/update", continue_as: true, limit: Text, rest: {
+    } -> Updated, rpc: "/rpc/archives/update", typescript: true, continue_as: true, limit: Text, rest: {
         route: Post("/teams/{slug}/designs/{number}/file"), id: "update_from_file", tag: "archives",
         summary: "Propose the changes of a design's file, in the proposal that has its earlier changes if that is open.",
         answer: Answer::json::<Self, Updated>(200, "The proposal"),
@@ -146,7 +149,7 @@ operations! {
         /// 12 for design D-12
         number: i32,
         path: String,
-    } -> (), rpc: "/rpc/archives/move", continue_as: true, rest: {
+    } -> (), rpc: "/rpc/archives/move", typescript: true, continue_as: true, rest: {
         route: Post("/teams/{slug}/designs/{number}/path"), id: "move_file", tag: "archives",
         summary: "Record where a design's file is. Its relative links start there.",
         conflicts: Some("`path-taken`: another design has this file"),
@@ -170,7 +173,7 @@ operations! {
         /// The path of the design that it belongs to. Only that design's readers can read it.
         #[serde(default)]
         parent: Option<String>,
-    } -> (), rpc: "/rpc/archives/keep", continue_as: true, limit: Text, rest: {
+    } -> (), rpc: "/rpc/archives/keep", typescript: true, continue_as: true, limit: Text, rest: {
         route: Post("/teams/{slug}/archive/files"), id: "keep_file", tag: "archives",
         summary: "Store a template, an index or an appendix, so that links to it work and exports have it. Needs the `admin` scope.",
         conflicts: Some("`path-taken`: a design has this file; `restricted-copy`: a restricted design has this text"),
@@ -193,7 +196,7 @@ operations! {
     };
 
     /// Returns what a link to a file leads to.
-    FindFile { team: String, path: String } -> FileTarget, rpc: "/rpc/archives/find", continue_as: true;
+    FindFile { team: String, path: String } -> FileTarget, rpc: "/rpc/archives/find", typescript: true, continue_as: true;
 
     /// Returns the number of the design with a name such as `KEP-3866` or `D-12`.
     #[derive(ToSchema)]

@@ -28,7 +28,7 @@ operations! {
     ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list", continue_as: true;
 
     /// Lists the 50 designs of a team with the latest activity. An import is no activity.
-    ListActiveDesigns { team: String } -> Vec<DesignSummary>, rpc: "/rpc/designs/active", continue_as: true;
+    ListActiveDesigns { team: String } -> Vec<DesignSummary>, rpc: "/rpc/designs/active", typescript: true, continue_as: true;
 
     /// Returns the rows of a team's page: 50 designs, or 20 results if the query has words.
     BrowseDesigns { team: String, query: ListQuery } -> Listing, rpc: "/rpc/designs/browse", continue_as: true;
@@ -156,13 +156,13 @@ operations! {
     };
 
     /// Returns the cards of up to 100 designs, ordered by number. Includes archived designs and skips unknown numbers.
-    GetDesignCards { team: String, numbers: Vec<i32> } -> Vec<DesignCard>, rpc: "/rpc/designs/cards", continue_as: true;
+    GetDesignCards { team: String, numbers: Vec<i32> } -> Vec<DesignCard>, rpc: "/rpc/designs/cards", typescript: true, continue_as: true;
 
     /// Returns the references that came with a design from another team.
-    GetCarriedNames { team: String, number: i32 } -> CarriedNames, rpc: "/rpc/designs/carried_names", continue_as: true;
+    GetCarriedNames { team: String, number: i32 } -> CarriedNames, rpc: "/rpc/designs/carried_names", typescript: true, continue_as: true;
 
     /// Finds up to 10 designs by the start of their number or by words of their title, best match first.
-    FindDesigns { team: String, like: String } -> Vec<DesignCard>, rpc: "/rpc/designs/find", continue_as: true;
+    FindDesigns { team: String, like: String } -> Vec<DesignCard>, rpc: "/rpc/designs/find", typescript: true, continue_as: true;
 
     /// Lists the other designs whose accepted text or newest open proposal refers to this one: highest number first, 50 per page, without
     /// archived designs.

@@ -17,7 +17,7 @@ operations! {
         /// The proposal's id
         #[schema(value_type = Uuid)]
         proposal: ProposalId,
-    } -> ProposalPictures, rpc: "/rpc/pictures/list", continue_as: true, rest: {
+    } -> ProposalPictures, rpc: "/rpc/pictures/list", typescript: true, continue_as: true, rest: {
         route: Get("/proposals/{id}/pictures"), id: "list_pictures", tag: "pictures",
         summary: "List which picture each path in a proposal's live text means.",
         answer: Answer::json::<Self, ProposalPictures>(200, "The pictures"),
@@ -40,7 +40,7 @@ operations! {
         address: String,
         /// The `address` that the upload answered.
         picture: String,
-    } -> i32, rpc: "/rpc/pictures/replace", continue_as: true, limit: Picture, rest: {
+    } -> i32, rpc: "/rpc/pictures/replace", typescript: true, continue_as: true, limit: Picture, rest: {
         route: Post("/teams/{slug}/designs/{number}/pictures"), id: "replace_picture", tag: "pictures",
         summary: "Give a picture to an address in a text. This is a change that needs review, and makes you an author.",
         answer: Answer::json::<Self, ChangedProposal>(200, "The proposal that has the change"),
@@ -95,6 +95,7 @@ pub struct PictureDetails {
 
 /// The pictures of a proposal's live text.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ProposalPictures {
     /// The page of the design's own file, where relative links start. Null if it has no file.
     pub source: Option<String>,

@@ -26,5 +26,5 @@ operations! {
     DeclineAccess { team: String, number: i32, account: model::ids::AccountId } -> (), rpc: "/rpc/readers/decline", continue_as: true;
 
     /// Returns the caller's access to each of up to 500 things that their browser has stored.
-    ListStoredAccess { subjects: Vec<StoredSubject> } -> Vec<StoredAccess>, rpc: "/rpc/readers/stored", continue_as: true;
+    ListStoredAccess { subjects: Vec<StoredSubject> } -> Vec<StoredAccess>, rpc: "/rpc/readers/stored", typescript: true, continue_as: true;
 }

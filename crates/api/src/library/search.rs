@@ -29,7 +29,7 @@ operations! {
         /// Whether to leave mistyped words as they are.
         #[serde(default)]
         exact: bool,
-    } -> SearchResults, rpc: "/rpc/search/teams";
+    } -> SearchResults, rpc: "/rpc/search/teams", typescript: true;
 
     /// Lists up to five other decided designs of the team that resemble a proposal's title and the first 300 words of its latest text,
     /// most alike first. Empty without a good match.

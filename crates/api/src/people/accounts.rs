@@ -4,7 +4,7 @@ use model::account::{BrowserSession, InvitationPreview, Me};
 
 operations! {
     /// Returns the caller's account, teams and inbox count, which every page shows, or `None` if no one is signed in.
-    GetMe {} -> Option<Me>, rpc: "/rpc/accounts/me";
+    GetMe {} -> Option<Me>, rpc: "/rpc/accounts/me", typescript: true;
 
     /// Returns whether the instance has no accounts yet.
     NeedsSetUp {} -> bool, rpc: "/rpc/accounts/empty";
@@ -52,7 +52,7 @@ operations! {
     ResetPassword { link: String, password: String, #[serde(default)] revoke_tokens: bool } -> (), rpc: "/rpc/accounts/reset_password";
 
     /// Changes the caller's password and ends their other sessions.
-    ChangePassword { current: String, new: String } -> (), rpc: "/rpc/accounts/change_password";
+    ChangePassword { current: String, new: String } -> (), rpc: "/rpc/accounts/change_password", typescript: true;
 
     /// Changes the caller's name.
     RenameAccount { name: String } -> (), rpc: "/rpc/accounts/rename";

@@ -13,7 +13,7 @@ operations! {
     ListGroups {
         /// The team's slug
         team: String,
-    } -> Vec<Group>, rpc: "/rpc/groups/list", rest: {
+    } -> Vec<Group>, rpc: "/rpc/groups/list", typescript: true, rest: {
         route: Get("/teams/{slug}/groups"), id: "list_groups", tag: "teams",
         summary: "List a team's groups with their members.",
         answer: Answer::json::<Self, GroupList>(200, "The groups"),

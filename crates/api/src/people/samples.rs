@@ -5,7 +5,7 @@ use model::sample::Removal;
 
 operations! {
     /// Chooses as whom this browser loads the sample team's pages: one of its invented people, or the caller's own account.
-    ContinueAs { account: AccountId } -> (), rpc: "/rpc/sample/continue_as";
+    ContinueAs { account: AccountId } -> (), rpc: "/rpc/sample/continue_as", typescript: true;
 
     /// Says what removing the sample team would take with it. Role: admin.
     PlanSampleRemoval { team: String } -> Removal, rpc: "/rpc/sample/plan_removal";

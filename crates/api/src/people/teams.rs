@@ -54,7 +54,7 @@ operations! {
         team: String,
         /// The `next` value of the previous page.
         after: Option<String>,
-    } -> Page<Member>, rpc: "/rpc/teams/members", rest: {
+    } -> Page<Member>, rpc: "/rpc/teams/members", typescript: true, rest: {
         route: Get("/teams/{slug}/members"), id: "list_members", tag: "teams",
         summary: "List a team's members, 100 per page.",
         answer: Answer::json::<Self, MemberList>(200, "One page"),

@@ -18,7 +18,7 @@ operations! {
         /// The proposal's id
         #[schema(value_type = Uuid)]
         proposal: ProposalId,
-    } -> ReviewBoard, rpc: "/rpc/reviews/board", continue_as: true, rest: {
+    } -> ReviewBoard, rpc: "/rpc/reviews/board", typescript: true, continue_as: true, rest: {
         route: Get("/proposals/{id}/reviews"), id: "list_reviews", tag: "reviews",
         summary: "List a proposal's reviews, and the reviewers that it waits for.",
         answer: Answer::json::<Self, ReviewList>(200, "The reviews"),

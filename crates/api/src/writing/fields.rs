@@ -4,8 +4,8 @@
 
 operations! {
     /// Lists the caller's drafts in a team, as pairs of field name and text.
-    ListFieldDrafts { team: String } -> Vec<(String, String)>, rpc: "/rpc/fields/list", continue_as: true;
+    ListFieldDrafts { team: String } -> Vec<(String, String)>, rpc: "/rpc/fields/list", typescript: true, continue_as: true;
 
     /// Saves a field's draft; an empty text deletes it.
-    SaveFieldDraft { team: String, field: String, text: String } -> (), rpc: "/rpc/fields/keep", continue_as: true, limit: File;
+    SaveFieldDraft { team: String, field: String, text: String } -> (), rpc: "/rpc/fields/keep", typescript: true, continue_as: true, limit: File;
 }

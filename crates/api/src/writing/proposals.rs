@@ -20,7 +20,7 @@ pub mod outcomes;
 
 operations! {
     /// Returns what a proposal's page needs in every mode.
-    GetProposal { team: String, design: i32, number: i32 } -> ProposalPage, rpc: "/rpc/proposals/get", continue_as: true;
+    GetProposal { team: String, design: i32, number: i32 } -> ProposalPage, rpc: "/rpc/proposals/get", typescript: true, continue_as: true;
 
     /// Returns all that an open page fetches after a change. With `to`, that includes the threads, placed in the text `to` and compared
     /// with `from`. With `me`, that includes the caller's sidebar.
@@ -60,7 +60,7 @@ operations! {
         rpc: "/rpc/proposals/carry", continue_as: true;
 
     /// Finds possible reviewers that match `like`: up to 5 groups, then up to 20 members who can review, by name. Role: editor.
-    FindCandidates { proposal: ProposalId, like: String } -> Vec<Candidate>, rpc: "/rpc/proposals/candidates", continue_as: true;
+    FindCandidates { proposal: ProposalId, like: String } -> Vec<Candidate>, rpc: "/rpc/proposals/candidates", typescript: true, continue_as: true;
 
     /// [`FindCandidates`] for programs, and for every reader: they can list the members too.
     #[derive(ToSchema)]

@@ -24,5 +24,5 @@ operations! {
 
     /// Returns the authors of a passage of the live text (at most 1,000 spans), largest share first.
     GetPassageAuthors { proposal: ProposalId, passage: Vec<ClientSpan> } -> Vec<Authorship>,
-        rpc: "/rpc/timeline/who_wrote", continue_as: true;
+        rpc: "/rpc/timeline/who_wrote", typescript: true, continue_as: true;
 }

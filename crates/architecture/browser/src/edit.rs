@@ -11,6 +11,7 @@ use super::utf16::Utf16Index;
 
 /// A change as `CodeMirror` takes it.
 #[derive(Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Change {
     from: usize,
     to: usize,

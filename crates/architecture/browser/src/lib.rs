@@ -8,12 +8,31 @@ use architecture::occurrences::name_occurrences;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use preview::Preview;
+pub use edit::Change;
+pub use preview::Preview;
 use utf16::Utf16Index;
 
 mod edit;
 mod preview;
 mod utf16;
+
+/// The words that can replace the text from `from` to the caret.
+#[derive(Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Menu {
+    from: usize,
+    options: Vec<Completion>,
+}
+
+/// One occurrence of a component's name.
+#[derive(Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Mention<'a> {
+    name: &'a str,
+    from: usize,
+    /// Whether this occurrence is the declaration.
+    declares: bool,
+}
 
 /// Returns the diagram, parse errors and findings as a [`Preview`]. `at` is the caret's offset.
 #[wasm_bindgen]
@@ -21,28 +40,17 @@ pub fn show(markdown: &str, at: usize) -> String {
     json(&Preview::new(markdown, at))
 }
 
-/// Returns the completions for the word that ends at `at`: `{ from, options: [{ word, about }] }`, or null.
+/// Returns the completions for the word that ends at `at` as a [`Menu`], or null.
 #[wasm_bindgen]
 pub fn complete(markdown: &str, at: usize) -> String {
-    #[derive(Serialize)]
-    struct Menu {
-        from: usize,
-        options: Vec<Completion>,
-    }
     let units = Utf16Index::new(markdown);
     let found = completions(markdown, units.to_byte(at));
     json(&found.map(|(from, options)| Menu { from: units.to_utf16(from), options }))
 }
 
-/// Returns every occurrence of a component's name, in text order: `[{ name, from, declares }]`.
+/// Returns a [`Mention`] for every occurrence of a component's name, in text order.
 #[wasm_bindgen]
 pub fn names(markdown: &str) -> String {
-    #[derive(Serialize)]
-    struct Mention<'a> {
-        name: &'a str,
-        from: usize,
-        declares: bool,
-    }
     let units = Utf16Index::new(markdown);
     let names = name_occurrences(markdown).into_iter().map(|one| Mention {
         name: one.name,
@@ -58,7 +66,7 @@ pub fn tidy(markdown: &str) -> String {
     json(&format(markdown))
 }
 
-/// Returns the change `{ from, to, insert }` that answers or accepts a finding, or null if the text no longer has it.
+/// Returns the [`Change`] that answers or accepts a finding, or null if the text no longer has it.
 #[wasm_bindgen]
 pub fn edit(markdown: &str, key: &str, words: &str, is_reason: bool) -> String {
     json(&edit::change(markdown, key, words, is_reason))

@@ -19,6 +19,7 @@ use super::utf16::Utf16Index;
 
 /// Everything that the editor shows of an architecture.
 #[derive(Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Preview {
     /// An SVG in which each component links to `#` and its name.
     picture: String,
@@ -32,6 +33,7 @@ pub struct Preview {
 
 /// The content of a fenced block.
 #[derive(Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct BlockRange {
     from: usize,
     to: usize,
@@ -41,10 +43,11 @@ struct BlockRange {
 
 /// A diagnostic on a range of the text.
 #[derive(Default, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct Diagnostic {
     from: usize,
     to: usize,
-    /// `error`, `warning` or `note`.
+    #[cfg_attr(feature = "typescript", ts(as = "architecture::finding::Severity"))]
     severity: &'static str,
     says: String,
     /// The rule's id; `None` unless it is about one finding.

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An emoji reaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Reaction {
     ThumbsUp,
@@ -60,6 +61,7 @@ impl std::str::FromStr for Reaction {
 
 /// The people who left the same reaction on a comment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReactionSummary {
     pub reaction: Reaction,
     pub count: u32,

@@ -7,6 +7,7 @@ use crate::thread::ThreadTarget;
 
 /// A selected passage.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Selection {
     /// The anchor that a thread on it would get.
     pub place: ThreadTarget,
@@ -41,6 +42,7 @@ pub struct ShownTexts {
 
 /// A selection as UTF-16 offsets. The editor also sends relative positions.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields = nullable))]
 pub struct RawSelection {
     pub from: u32,
     pub to: u32,
@@ -49,6 +51,7 @@ pub struct RawSelection {
     pub top: i32,
     /// In a comparison, whether the selection is in the old text.
     #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub old: bool,
     /// Encoded relative position in base64.
     #[serde(default)]

@@ -11,6 +11,7 @@ use crate::ids::ThreadId;
 
 /// The state of a suggestion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum SuggestionState {
     Open,
@@ -44,6 +45,7 @@ impl std::str::FromStr for SuggestionState {
 
 /// A suggestion, as part of its thread.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Suggestion {
     pub by: Person,
     /// Whether the caller made it.
@@ -64,6 +66,7 @@ impl Suggestion {
 
 /// A single replacement in a suggestion.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct AnchoredEdit {
     /// Its current position; `Whole` if the text was empty.
     pub anchor: Anchor,
@@ -117,6 +120,7 @@ fn trim_to_word_boundary(mut bytes: usize, last: impl Fn(usize) -> Option<char>,
 
 /// A suggestion as the editor sends it. The editor resends all of it on every change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SuggestionInput {
     /// The thread's id. The client generates it, so that sending twice creates one thread.
     pub thread: ThreadId,
@@ -124,11 +128,13 @@ pub struct SuggestionInput {
     pub edits: Vec<SuggestedEdit>,
     /// Whether to keep it although its passage has changed since it was typed, so that its words are not lost.
     #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub outdated: bool,
 }
 
 /// A single replacement as the editor sends it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SuggestedEdit {
     /// Encoded relative position in base64, assoc 0.
     pub start: String,
@@ -141,6 +147,7 @@ pub struct SuggestedEdit {
 
 /// The result of saving a suggestion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum SuggestionSaveResult {
     /// It is stored durably.

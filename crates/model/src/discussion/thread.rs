@@ -21,6 +21,7 @@ use crate::revision::ComparisonSide;
 
 /// The kind of a thread.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
     /// Must be resolved before the merge.
@@ -66,6 +67,7 @@ impl std::str::FromStr for Kind {
 
 /// What a new thread is attached to. `to` is exclusive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ThreadTarget {
     /// The whole proposal.
@@ -95,6 +97,7 @@ pub enum ThreadTarget {
 
 /// A thread's current position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Anchor {
     /// About the whole proposal.
@@ -117,6 +120,7 @@ pub enum Anchor {
 
 /// A thread and its comments.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Thread {
     pub id: ThreadId,
     /// Whether it is a draft in the caller's review, which no one else sees yet.
@@ -151,6 +155,7 @@ pub struct Thread {
 
 /// What a thread is to a finished review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ReviewPart {
     /// The summary of a request for changes.
@@ -214,14 +219,17 @@ pub struct LocatedThread {
 
 /// Who resolved a thread and when.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Resolution {
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
 }
 
 /// A comment in a thread.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(as = "wire::WireComment"))]
 #[serde(from = "wire::WireComment", into = "wire::WireComment")]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Comment {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 pub const MAX_NAMED: usize = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum PullRequestState {
     Open,
@@ -37,6 +38,7 @@ impl std::str::FromStr for PullRequestState {
 
 /// A pull request on the page of a design that it names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PullRequest {
     /// Such as `acme/ledger#7`.
     pub name: String,

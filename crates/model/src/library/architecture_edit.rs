@@ -24,6 +24,7 @@ pub struct ArchitectureEdit {
 
 /// A text's architecture with the flow of one of its sequence diagrams.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SequenceAnalysis {
     /// An SVG.
     pub picture: String,
@@ -40,6 +41,7 @@ pub struct SequenceAnalysis {
 
 /// A participant of a sequence diagram, which the author can tick.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SequenceParticipant {
     pub id: String,
     pub title: String,
@@ -51,6 +53,7 @@ pub struct SequenceParticipant {
 
 /// What the author says about a sequence diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SequenceChoice {
     /// The flow's name.
     pub flow: String,
@@ -60,6 +63,7 @@ pub struct SequenceChoice {
 
 /// The boxes, arrows and messages of a diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DiagramParts {
     /// The JSON that a rendered text has in `data-parts`.
     pub parts: String,

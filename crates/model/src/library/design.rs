@@ -16,6 +16,7 @@ use crate::role::Role;
 
 /// A design's lifecycle state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum DesignState {
     /// No accepted text yet.
@@ -67,6 +68,7 @@ impl std::str::FromStr for DesignState {
 
 /// The proposal whose status a design's row shows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CurrentProposal {
     pub id: crate::ids::ProposalId,
     /// The 2 in P-2.
@@ -77,6 +79,7 @@ pub struct CurrentProposal {
 
 /// A row in a team's list of designs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DesignSummary {
     pub id: DesignId,
     /// The 12 in D-12.
@@ -104,6 +107,7 @@ pub struct DesignSummary {
     pub overdue: bool,
     /// The last change to its text or to any of these fields.
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub changed: OffsetDateTime,
     /// Set if it came with an archive. Lists then show these authors and this date, and not `owner` and `changed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -224,6 +228,7 @@ pub struct HistoryEntry {
 
 /// A design as shown in autocompletion and in the preview of a reference such as D-12.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DesignCard {
     /// The 12 in D-12.
     pub number: i32,

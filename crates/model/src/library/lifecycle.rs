@@ -44,6 +44,7 @@ pub struct RelatedDesign {
 
 /// A design of another team.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ForeignDesign {
     /// The team's slug.
     pub team: String,

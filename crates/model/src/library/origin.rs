@@ -41,6 +41,7 @@ impl Origin {
 
 /// What lists show of a design that came with an archive, in place of the importer and the day of the import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ImportFacts {
     /// An author without an account has no id. Empty if the authors are unknown.
     pub authors: Vec<Person>,
@@ -86,6 +87,7 @@ fn say_partial_date(date: &str) -> String {
 
 /// What a link to a file of the archive leads to.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum FileTarget {
     /// A design, by its number.
     Design(i32),

@@ -49,6 +49,7 @@ pub type PictureMap = BTreeMap<String, MappedPicture>;
 
 /// A picture that a text refers to by a path.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MappedPicture {
     /// A [`PictureName::url`].
     pub url: String,

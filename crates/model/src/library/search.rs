@@ -9,6 +9,7 @@ use crate::proposal::ClosedAs;
 
 /// The part of a design that has the words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum HitKind {
     /// Its title or number.
@@ -45,6 +46,7 @@ impl std::str::FromStr for HitKind {
 
 /// One place in a design that has the words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SearchHit {
     pub kind: HitKind,
     /// The words in their context, as escaped HTML with `<mark>`.
@@ -55,6 +57,7 @@ pub struct SearchHit {
 
 /// One page of a ranked search, best first.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SearchResults {
     pub items: Vec<SearchResult>,
     /// The number of results on all pages.
@@ -69,6 +72,7 @@ pub struct SearchResults {
 
 /// How many results a team has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TeamTotal {
     /// The team's slug.
     pub team: String,
@@ -77,6 +81,7 @@ pub struct TeamTotal {
 
 /// A mistyped word, and the word that was searched for in its place.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Correction {
     pub typed: String,
     pub used: String,
@@ -84,6 +89,7 @@ pub struct Correction {
 
 /// A row of a ranked search: a design, or a comment on one. Each `_html` field is escaped HTML whose only element is `<mark>`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SearchResult {
     /// The team's slug.
     pub team: String,
@@ -104,6 +110,7 @@ pub struct SearchResult {
     pub link: String,
     /// When the comment was written or the design decided; for an undecided design, its last change.
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     /// Higher is better. Comparable only within one search.
     pub score: f64,
@@ -114,6 +121,7 @@ pub struct SearchResult {
 
 /// What a comment's row has that a design's row lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FoundComment {
     pub by: Person,
     /// Whether it is the summary of a review.

@@ -54,6 +54,7 @@ pub struct Participant {
 
 /// Somebody who is asked to take a look once they have joined the team.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Invitee {
     pub invitation: InvitationId,
     /// Only admins and whoever asked are told.

@@ -20,6 +20,7 @@ pub const CODE_REQUEST: &str = "Enter the code that we are sending to";
 
 /// A person as others see them. A removed account's name is "former member".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Person {
     /// `None` for a former member.
     pub id: Option<AccountId>,
@@ -59,6 +60,7 @@ pub struct Caller {
 
 /// The signed-in user, as the shell around every page shows them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Me {
     pub account: AccountId,
     pub name: String,
@@ -79,6 +81,7 @@ pub struct Me {
 
 /// A link in the sidebar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RecentDesign {
     pub title: String,
     pub link: String,
@@ -86,6 +89,7 @@ pub struct RecentDesign {
 
 /// A team that the user can read, and their role in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Membership {
     pub team: TeamId,
     /// The team's name in URLs.

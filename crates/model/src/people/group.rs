@@ -7,6 +7,7 @@ use crate::ids::GroupId;
 
 /// A group and its members.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Group {
     pub id: GroupId,
     /// The short name that follows the `@`.

@@ -15,6 +15,7 @@ pub const PARAMETER: &str = "as";
 
 /// The sample team that the user loaded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Sample {
     /// The team's slug.
     pub team: String,
@@ -28,6 +29,7 @@ pub struct Sample {
 
 /// An invented person as whom a page acts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Acting {
     pub account: AccountId,
     pub name: String,

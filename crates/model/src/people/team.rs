@@ -28,6 +28,7 @@ pub struct Team {
 
 /// Who decides about a member's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum MemberSource {
     Admin,
@@ -38,6 +39,7 @@ pub enum MemberSource {
 
 /// A member of a team.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Member {
     pub account: AccountId,
     pub name: String,
@@ -47,6 +49,7 @@ pub struct Member {
     pub suspended: bool,
     pub source: MemberSource,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub joined: OffsetDateTime,
 }
 

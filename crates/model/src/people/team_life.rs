@@ -7,6 +7,7 @@ use time::{Duration, OffsetDateTime};
 pub const GRACE: Duration = Duration::days(30);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum TeamState {
     #[default]

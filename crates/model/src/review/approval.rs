@@ -53,6 +53,7 @@ pub enum VerdictOutcome {
 
 /// Why a team member cannot review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum IneligibleReason {
     Viewer,

@@ -29,6 +29,7 @@ pub use needs::Need;
 
 /// The evaluated requirements of a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Gate {
     /// In display order.
     pub requirements: Vec<Requirement>,
@@ -36,6 +37,7 @@ pub struct Gate {
 
 /// An evaluated requirement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Requirement {
     pub name: RequirementName,
     pub state: RequirementStatus,
@@ -47,11 +49,13 @@ pub struct Requirement {
     pub overridden: Option<Override>,
     /// When it will be met, if only time is missing.
     #[serde(default, with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub until: Option<OffsetDateTime>,
 }
 
 /// The state of a requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum RequirementStatus {
     /// It blocks the merge.
@@ -65,15 +69,18 @@ pub enum RequirementStatus {
 
 /// An admin's override of a requirement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Override {
     pub by: Person,
     pub reason: String,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
 }
 
 /// The requirements of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum RequirementName {
     /// It was sent for review and is neither merged nor closed.

@@ -9,6 +9,7 @@ use crate::conflict::ConflictFacts;
 
 /// Changes that were accepted after the newest revision was sent and have reached the live text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct IncomingChanges {
     /// The revision's base version.
     pub from: i32,

@@ -17,6 +17,7 @@ pub use turns::Turn;
 
 /// What somebody has to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Step {
     ResolveConflicts,
@@ -43,6 +44,7 @@ pub enum Step {
 
 /// The next step as one person reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct NextStep {
     pub step: Step,
     /// Whether that person has to take it.

@@ -13,6 +13,7 @@ const MAX_LISTED: usize = 4;
 
 /// A person or group that can be asked to review or be mentioned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Party {
     Person(AccountId),
@@ -48,6 +49,7 @@ pub struct ReadingList {
 
 /// A person or group that could be asked to review a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Candidate {
     pub who: Party,
     /// The person's name, or the group's name with its `@`.

@@ -7,6 +7,7 @@ use crate::account::Person;
 
 /// A revision as shown in lists and pickers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RevisionSummary {
     /// Starts at 1.
     pub number: i32,
@@ -14,6 +15,7 @@ pub struct RevisionSummary {
     /// The person who sent it for review.
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     /// The accepted version that it was based on.
     #[serde(default)]
@@ -22,6 +24,7 @@ pub struct RevisionSummary {
 
 /// One side of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ComparisonSide {
     /// The accepted text that the proposal is based on; empty for a new design.

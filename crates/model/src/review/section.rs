@@ -40,6 +40,7 @@ pub fn is_legible(sign: char) -> bool {
 
 /// One heading of a rendered text, for the outline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Heading {
     /// 1 to 6.
     pub level: u8,

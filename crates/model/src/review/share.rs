@@ -7,6 +7,7 @@ use crate::ids::{ProposalId, ShareId};
 
 /// What a link allows. Each kind includes the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ShareKind {
     /// Anyone who has the link reads the text.
@@ -62,6 +63,7 @@ pub struct NewShare {
 
 /// A link, as the team sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Share {
     pub id: ShareId,
     /// "Guest Rita Ray, rita@bank.example, approved revision 3".
@@ -75,6 +77,7 @@ pub struct Share {
     pub answer: String,
     /// When it expires; `None` if it no longer works.
     #[serde(with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub expires: Option<OffsetDateTime>,
     /// The kind, name and address for asking the same guest about the newest revision, if they have not been asked yet.
     pub again: Option<(ShareKind, String, String)>,
@@ -82,6 +85,7 @@ pub struct Share {
 
 /// A proposal's links, and what the caller can add.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Shares {
     pub proposal: ProposalId,
     /// The revision that a new link shows: the newest, or the one that was merged.

@@ -6,6 +6,7 @@ use crate::proposal::{ClosedAs, ProposalState};
 
 /// Computed from the state, the reviews and the gate, and never stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
     Draft,

@@ -26,6 +26,7 @@ pub const FIRST_PROPOSAL: i32 = 1;
 
 /// A proposal's state: draft → in review → merged or closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ProposalState {
     /// Not sent for review yet.
@@ -77,6 +78,7 @@ impl std::str::FromStr for ProposalState {
 
 /// The decision with which a proposal was closed, while its design had no accepted text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ClosedAs {
     /// It will not be built.
@@ -137,6 +139,7 @@ pub struct ProposalSummary {
 
 /// What a proposal's page needs in every mode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct ProposalPage {
     /// Also the name of its socket.
@@ -275,6 +278,7 @@ impl ProposalPage {
 
 /// A rendered snapshot of a text.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RenderedText {
     /// Sanitised HTML; text runs carry `data-s` (UTF-16 offset in the source), blocks `data-b` (`start-end`).
     pub html: Markup,
@@ -308,6 +312,7 @@ impl RenderedText {
 
 /// A merge that left later edits out.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LeftOut {
     pub by: Person,
     pub revision: i32,

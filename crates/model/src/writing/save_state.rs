@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 /// The status that the editor reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum SaveStatus {
     /// Not connected yet.
@@ -24,6 +25,7 @@ pub enum SaveStatus {
 
 /// Why the server rejects changes, as far as the connection reports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum RejectionReason {
     /// The user's role does not allow writing.

@@ -5,6 +5,7 @@ use uuid::Uuid;
 
 /// What an offline copy, a field's draft or a recent choice is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum StoredSubject {
     /// A proposal, a thread or a comment.
@@ -15,6 +16,7 @@ pub enum StoredSubject {
 
 /// The caller's access to a [`StoredSubject`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum StoredAccess {
     /// They can read it, or a restore from a backup may have lost it, so that their copy is the last.

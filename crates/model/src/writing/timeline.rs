@@ -74,6 +74,7 @@ pub struct RestoreResult {
 
 /// A span of text written by one Yjs client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClientSpan {
     pub client: u64,
     /// The length in UTF-16 units.
@@ -82,6 +83,7 @@ pub struct ClientSpan {
 
 /// How a span of text got into the proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum TextOrigin {
     /// It was typed.
@@ -100,6 +102,7 @@ pub enum TextOrigin {
 
 /// The author and origin of a part of a passage.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Authorship {
     /// `None` if it was not written in this proposal, or the author is unknown.
     pub who: Option<Person>,
@@ -108,5 +111,6 @@ pub struct Authorship {
     pub units: u32,
     /// The earliest time at which it can have been written, if known.
     #[serde(with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub since: Option<OffsetDateTime>,
 }

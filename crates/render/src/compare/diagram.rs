@@ -23,7 +23,7 @@ impl DiffWriter<'_, '_> {
     fn change_attribute(&self, old: &Block<'_>, new: &Block<'_>) -> Option<String> {
         let (old_units, new_units, mut budget) = (self.old_units?, self.writer.units?, self.writer.scan_budget);
         let (old, new) = (Drawing::of(old, &mut budget)?, Drawing::of(new, &mut budget)?);
-        Some(json_attribute("data-change", &DiagramChange::between(&old, &new)?.to_json(old_units, new_units)))
+        Some(json_attribute("data-change", &DiagramChange::between(&old, &new)?.shown(old_units, new_units)))
     }
 
     fn write_both(&mut self, old: &Block<'_>, new: &Block<'_>, attribute: &str) {

@@ -91,13 +91,9 @@ pub fn mermaid_sources(text: &str) -> Vec<(String, u32, String)> {
 /// Returns the parts of a text's Mermaid blocks as JSON.
 pub fn mermaid_parts(text: &str) -> String {
     let units = Utf16Offsets::new(text);
-    Diagrams::of(text)
-        .drawings
-        .iter()
-        .flat_map(|drawing| &drawing.parts)
-        .map(|part| part.to_json(&units))
-        .collect::<serde_json::Value>()
-        .to_string()
+    let diagrams = Diagrams::of(text);
+    let parts: Vec<_> = diagrams.drawings.iter().flat_map(|drawing| &drawing.parts).map(|part| part.shown(&units)).collect();
+    serde_json::to_string(&parts).unwrap_or_default()
 }
 
 /// Most texts have no diagram, and need no parsing here.

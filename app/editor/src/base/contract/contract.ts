@@ -1,33 +1,11 @@
 /** The interface between the Rust pages (`app/src/editor.rs`) and this package. Options, passages and events cross it as JSON. */
+import type * as Rust from "./generated.ts";
+import type { Optional, Tagged } from "./variants.ts";
 
-/** Options of `mountEditor`. */
-export interface EditorOptions {
-  /** The proposal's id; its document is at `/sync/{proposal}`. */
-  proposal: string;
-  /** The user's account id, which also keys their offline copies. */
-  account: string;
-  /** The name shown at their caret. */
-  name: string;
-  /** The initial mode. */
-  mode: Mode;
-  /** Null if the team does not allow offline copies. */
-  copy: CopyLabel | null;
-}
-
-/** Identifies a proposal in the list of offline copies. */
-export interface CopyLabel {
-  /** The team's slug. */
-  team: string;
-  teamName: string;
-  /** The 12 in D-12. */
-  design: number;
-  /** The 2 in P-2. */
-  number: number;
-  title: string;
-}
+export type { CopyLabel, EditorOptions, SuggestedEdit } from "./generated.ts";
 
 /** What typing does: nothing, edit the shared text, or suggest an edit. */
-export type Mode = "reading" | "writing" | "suggesting";
+export type Mode = Rust.EditorMode;
 
 /** Options of `mountReader`. */
 export interface ReaderOptions {
@@ -36,18 +14,10 @@ export interface ReaderOptions {
 }
 
 /** The state shown in the status line. `sync/status.ts` defines each value. */
-export type Status =
-  | "connecting"
-  | "saving"
-  | "saved"
-  | "not-on-server"
-  | "offline"
-  | "read-only"
-  | "too-large"
-  | "refused";
+export type Status = Rust.SaveStatus;
 
 /** Why the server refuses this user's changes. */
-export type Refusal = "role" | "held" | "closed" | "signed-out" | "access" | "gone";
+export type Refusal = Rust.RejectionReason;
 
 /** Someone who has the document open. */
 export interface Person {
@@ -64,67 +34,15 @@ export interface Person {
 }
 
 /** A thread's passage in the live editor. */
-export interface LiveThread {
-  id: string;
-  /** Encoded relative position in base64, assoc 0. */
-  start: string;
-  /** Encoded relative position in base64, assoc -1. At `start` if the passage was deleted. */
-  end: string;
-  /** `blocking`, `question`, … */
-  kind: string;
-  resolved: boolean;
-  /** Absent for a plain comment thread. */
-  suggestion?: LiveSuggestion;
-}
+export type LiveThread = Pick<Rust.ThreadMark, "id" | "start" | "end" | "kind" | "resolved"> & Partial<Record<keyof Pick<Rust.ThreadMark, "suggestion">, LiveSuggestion>>;
 
-/** A suggestion as the server has it. */
-export interface LiveSuggestion {
-  /** Whether the current user made it. */
-  mine: boolean;
-  state: "open" | "accepted" | "rejected" | "withdrawn";
-  /** Whether it no longer applied when the page last asked. */
-  outdated?: boolean;
-  /** Its edits, which are accepted or rejected together. */
-  edits: SuggestedEdit[];
-}
-
-export interface SuggestedEdit {
-  /** Encoded relative position in base64, assoc 0. Empty if the edit has no position. */
-  start: string;
-  /** Encoded relative position in base64, assoc -1. */
-  end: string;
-  /** The text it replaces. Empty only in an empty document. */
-  original: string;
-  replacement: string;
-}
+/** A suggestion as the server has it. An offline copy of an earlier release does not say whether it is outdated. */
+export type LiveSuggestion = Optional<Rust.MarkSuggestion, "outdated">;
 
 /** A thread's passage as the reader gets it: UTF-16 offsets in the Markdown source. */
-export interface ReadThread {
-  id: string;
-  from: number;
-  /** Exclusive. Equal to `from` if the passage was deleted. */
-  to: number;
-  /** Comparison only: the passage in the old text. */
-  old?: [number, number] | null;
-  kind: string;
-  resolved: boolean;
-}
+export type ReadThread = Pick<Rust.ThreadMark, "id" | "from" | "to" | "old" | "kind" | "resolved">;
 
-export interface SelectedPassage {
-  /** UTF-16 offset in the source. */
-  from: number;
-  /** Exclusive. */
-  to: number;
-  quote: string;
-  /** Pixels from the top of the mounted element. */
-  top: number;
-  /** Comparison only: the offsets refer to the old text. */
-  old?: boolean;
-  /** Editor only: encoded relative position in base64, assoc 0. */
-  start?: string;
-  /** Editor only: encoded relative position in base64, assoc -1. */
-  end?: string;
-}
+export type SelectedPassage = Rust.RawSelection;
 
 /** A place in the text and where it stands in the window. */
 export interface Position {
@@ -135,37 +53,7 @@ export interface Position {
 }
 
 /** Events of the editor and the reader. Beside a rail, `layout`, `draft-moved` and `hover` end at the margin, and the page gets the rest. */
-export type PageEvent =
-  | {
-      type: "status";
-      status: Status;
-      /** Unacknowledged changes on this device, including suggestions. */
-      pending: number;
-      /** How many of them are suggestions. Absent if none are. */
-      suggestions?: number;
-      /** Set when the status is `refused`. */
-      reason?: Refusal;
-      /** How many of them are stored on this device, or null if storage is unavailable. */
-      kept: number | null;
-    }
-  | { type: "selection"; selection: SelectedPassage | null }
-  | { type: "layout"; tops: Record<string, number> }
-  | { type: "thread"; thread: string }
-  | { type: "hover"; thread: string | null }
-  | { type: "heading"; anchor: string }
-  /** The user wants to start a thread on the selection, which has just been reported. */
-  | { type: "compose"; suggest: boolean }
-  /** The passage of the open form has moved to this many px from the top of the mounted element. */
-  | { type: "draft-moved"; top: number }
-  /** Comparison only: each `#change-N`, as `TextChange` in `crates/model/src/review/outline/unseen.rs`. */
-  | { type: "changes"; changes: { number: number; heading: string; key: string; blocks: Record<"old" | "new", [number, number][]> }[] }
-  /** Comparison only: the keys of all changes that have been on the screen whole. */
-  | { type: "seen"; keys: string[] }
-  /** Editor only: the offset in the shared text that is being read. */
-  | { type: "scrolled"; offset: number }
-  /** Editor only: the text has arrived, or has stopped changing and is saved. */
-  | { type: "paused" }
-  | { type: "first-edit" };
+export type PageEvent = Tagged<Rust.TextEvent> | { type: "hover"; thread: string | null };
 
 export type Emit = (event: PageEvent) => void;
 

@@ -1,11 +1,9 @@
 /** What the text on the page knows about a passage that a suggestion's form is about. */
+import type { ThreadTarget } from "./generated.ts";
+import type { Variants } from "./variants.ts";
 
-/** `ThreadTarget` in `crates/model`. */
-export interface Place {
-  live?: { start: string; end: string };
-  offsets?: { seq: number; from: number; to: number };
-  frozen?: { side: unknown; from: number; to: number };
-}
+/** A `ThreadTarget` that is a passage. */
+export type Place = Variants<ThreadTarget>;
 
 /** The source of the passage's blocks before it and after it. A rendered text knows only their lengths. */
 export interface Surroundings {

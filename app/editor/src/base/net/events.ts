@@ -17,7 +17,7 @@ const recent = new Map<string, number>();
 const listeners = new Set<(hint: string) => void>();
 let socket: ReconnectingSocket | null = null;
 
-/** Subscribes to hints (`Hint` in `crates/bus/src/lib.rs`, as JSON) until closed. */
+/** Subscribes to hints (`Hint` as JSON) until closed. */
 export function listen(onHint: (hint: string) => void): Closable {
   listeners.add(onHint);
   socket ??= connect();

@@ -1,25 +1,20 @@
 /** Loads a team's members page by page. */
-import { rpc, type Page } from "./rpc.ts";
+import type * as Rust from "../contract/generated.ts";
+import { rpc, toForm } from "./rpc.ts";
 
 /** That is 500 people. The rest can be found on the People page. */
 const MAX_PAGES = 10;
 
-/** The fields used from `Member` in `crates/model/src/people/team.rs`. */
-export interface Member {
-  account: string;
-  name: string;
-  email: string;
-  role: string;
-}
+export type Member = Pick<Rust.Member, "account" | "name" | "email" | "role">;
 
 /** Fetches the members, calling `onPage` as each page arrives. */
 export async function fetchMembers(team: string, signal: AbortSignal | undefined, onPage: (members: readonly Member[]) => void): Promise<void> {
-  const form = new URLSearchParams({ team });
+  let form = toForm({ team });
   for (let page = 0; page < MAX_PAGES; page++) {
-    const { items, next } = await rpc<Page<Member>>("teams/members", form, signal);
+    const { items, next } = await rpc("teams/members", form, signal);
     onPage(items);
     if (next === null) return;
-    form.set("after", next);
+    form = toForm({ team, after: next } satisfies Rust.ListMembers);
   }
 }
 

@@ -1,4 +1,6 @@
 /** Calls operations (`crates/api`) with the browser's session. */
+import type { Variants } from "../contract/variants.ts";
+import type { AppError, Operations } from "../contract/generated.ts";
 import { withActor } from "./acting.ts";
 import { reportProxyLimit } from "./proxy-limit.ts";
 
@@ -27,23 +29,27 @@ export class RpcError extends Error {
   }
 }
 
-export interface Page<T> {
-  items: T[];
-  /** Pass as `after` to get the next page. Null on the last page. */
-  next: string | null;
-}
+/** The address of an operation, below `/rpc/`. */
+export type Operation = keyof Operations;
+export type Input<Name extends Operation> = Operations[Name]["input"];
+export type Output<Name extends Operation> = Operations[Name]["output"];
+
+/** An input that is sent as a form. The type remembers the input, so that `rpc` can check it. */
+export type Form<Fields> = URLSearchParams & { readonly fields: Fields };
+
+export const toForm = <Fields extends Record<string, string>>(fields: Fields): Form<Fields> => new URLSearchParams(fields) as Form<Fields>;
 
 /**
- * Calls an operation. `URLSearchParams` are sent as a form and objects as JSON. With `keepalive` the request
+ * Calls an operation. A `Form` is sent as a form, and other input as JSON. With `keepalive` the request
  * may outlive the page. `account` is who acts, if that is not who the page is.
  */
-export async function rpc<T>(name: string, params: URLSearchParams | object, signal?: AbortSignal, keepalive = false, account?: string): Promise<T> {
+export async function rpc<Name extends Operation>(name: Name, params: Input<Name> | Form<Input<Name>>, signal?: AbortSignal, keepalive = false, account?: string): Promise<Output<Name>> {
   const form = params instanceof URLSearchParams;
   const headers = { accept: "application/json", "content-type": form ? "application/x-www-form-urlencoded" : "application/json" };
   let response: Response;
   try {
     response = await fetch(withActor(`/rpc/${name}`, account), { method: "POST", headers, body: form ? params : JSON.stringify(params), signal: signal ?? null, keepalive });
-    if (response.ok) return (await response.json()) as T;
+    if (response.ok) return (await response.json()) as Output<Name>;
   } catch (error) {
     if (signal?.aborted) throw error;
     throw new RpcError("offline");
@@ -58,10 +64,10 @@ export function retryAfter(response: Response): number {
   return Number(response.headers.get("retry-after")) || 0;
 }
 
-/** Reads `AppError` in `crates/model/src/error.rs`, whose one variant holds a sentence or fields. */
-async function readFailure(response: Response): Promise<FailedAnswer> {
+/** Reads an `AppError`, whose one variant holds a sentence or fields. */
+export async function readFailure(response: Response): Promise<FailedAnswer> {
   const error: unknown = await response.json().catch(() => null);
-  const [content] = typeof error === "object" && error ? (Object.values(error) as (string | { message?: string; code?: string } | null)[]) : [];
+  const [content] = typeof error === "object" && error ? (Object.values(error) as (string | Variants<AppError>["conflict"] | null)[]) : [];
   const { message, code } = typeof content === "string" ? { message: content, code: undefined } : (content ?? {});
   return { status: response.status, message, code, retryAfter: retryAfter(response) };
 }

@@ -1,6 +1,7 @@
 /** A new password gives the session a new cookie. A request that left before the cookie arrived would find the user signed out. */
+import type { Operation } from "./rpc.ts";
 
-const RENEWING_OPERATION = "/rpc/accounts/change_password";
+const RENEWING_OPERATION: `/rpc/${Operation}` = "/rpc/accounts/change_password";
 
 /** Makes requests wait while the password is being changed. Wraps `fetch`, the one place that Rust's and TypeScript's requests both pass. */
 export function holdRequestsDuringRenewal(): void {

@@ -1,26 +1,17 @@
 /** The last signed-in user, for use offline. A small separate module because sign-out must be able to clear it. */
+import type { DeviceUser, Sample } from "../contract/generated.ts";
 
-export interface StoredUser {
-  /** Also the key of their offline copies. */
-  account: string;
-  name: string;
-  /** The sample team that they loaded. Its people have copies and drafts of their own on this device. */
-  sample?: StoredSample | null;
+export interface StoredUser extends Pick<DeviceUser, "account" | "name">, Partial<Record<keyof Pick<DeviceUser, "sample">, StoredSample | null>> {
   /** The people of samples that are gone. What they left on this device is the user's until sign-out. */
   former?: string[];
 }
 
 /** The signed-in user, as reported by every signed-in page. */
-export interface SignedInUser extends StoredUser {
-  /** Slugs of their teams that allow offline copies. */
-  teams: string[];
-}
+export type SignedInUser = StoredUser & Pick<DeviceUser, "teams">;
 
-/** The fields used from `Sample` in `crates/model/src/people/sample.rs`. */
-export interface StoredSample {
-  team: string;
-  people: { id: string; name: string }[];
-  is_private: boolean;
+export interface StoredSample extends Pick<Sample, "team" | "is_private"> {
+  /** Each has an account. */
+  people: (Sample["people"][number] & { id: string })[];
 }
 
 /** Returns an account, and those of the sample people as whom it can or could continue. */

@@ -1,64 +1,32 @@
 /** The client of the architecture worker (`crates/architecture/browser`, Rust). Analysis runs off the main thread so that typing never waits. */
 import type { EditorView } from "@codemirror/view";
 
+import type { BlockRange, Change, Diagnostic, Mention, Menu, Preview } from "../../base/contract/generated.ts";
+
 /** The worker script's hashed name, defined by `build.mjs`. */
 declare const ARCHITECTURE: string;
 
 /** The range between two fences. All offsets here are UTF-16 units. */
-export interface Block {
-  from: number;
-  to: number;
-  /** The prefix of its least indented line. */
-  indent: string;
-}
+export type Block = BlockRange;
 
 /** A finding or syntax error. */
-export interface Finding {
-  from: number;
-  to: number;
-  severity: "error" | "warning" | "note";
-  says: string;
-  /** The rule that found it, or null for a syntax error. */
-  rule: string | null;
-  /** Names the finding in `edit` requests. */
-  key: string;
-  /** Whether a comment can accept it. */
-  acceptable: boolean;
-  /** If it is a question, the label of each answer and the words that it writes. */
-  answers: readonly (readonly [label: string, words: string])[];
-  /** A suggested replacement. */
-  instead: string | null;
-}
+export type Finding = Diagnostic;
 
-export interface Analysis {
-  /** An SVG in which each component links to `#<name>`. */
-  picture: string;
-  components: readonly string[];
-  /** The first sentences about failure. */
-  lead: readonly string[];
-  blocks: readonly Block[];
-  marks: readonly Finding[];
-}
+export type Analysis = Preview;
 
-/** One occurrence of a component's name. */
-export interface NameOccurrence {
-  name: string;
-  from: number;
-  /** Whether this occurrence is the declaration. */
-  declares: boolean;
-}
+export type NameOccurrence = Mention;
 
 /** Response types by request. */
 interface Responses {
   /** Takes the caret position. */
   show: Analysis;
   /** Completions for the word that ends at a position. */
-  complete: { from: number; options: readonly { word: string; about: string }[] } | null;
+  complete: Menu | null;
   names: readonly NameOccurrence[];
   /** The whole text with its blocks formatted. */
   tidy: string;
   /** Takes a finding's key, an answer's words or a reason, and whether it is a reason. Null if the finding is gone. */
-  edit: { from: number; to: number; insert: string } | null;
+  edit: Change | null;
 }
 
 type Argument = number | string | boolean;

@@ -1,12 +1,10 @@
 /** Attributes a passage to the Yjs clients that inserted it. */
 import type * as Y from "yjs";
 
+import type { ClientSpan } from "../../base/contract/generated.ts";
+
 /** How much of a passage one client wrote. */
-export interface Contribution {
-  client: number;
-  /** UTF-16 units. */
-  units: number;
-}
+export type Contribution = ClientSpan;
 
 /** Returns one entry per client for a range of the shared text. */
 export function contributionsIn(text: Y.Text, from: number, to: number): Contribution[] {

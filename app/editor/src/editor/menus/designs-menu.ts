@@ -1,10 +1,11 @@
 /** The `D-` menu, which finds the team's designs by number or title. */
 import type { CompletionContext, CompletionResult } from "@codemirror/autocomplete";
 
-import { proposalLabel, stateLabel, type DesignCard } from "../../markdown/references/cards.ts";
+import type { DesignCard } from "../../base/contract/generated.ts";
+import { proposalLabel, stateLabel } from "../../markdown/references/cards.ts";
 import { currentDesign, meaningOf } from "../../markdown/references/meaning.ts";
 import { designName, designUrl, fullDesignName } from "../../markdown/references/names.ts";
-import { rpc } from "../../base/net/rpc.ts";
+import { rpc, toForm } from "../../base/net/rpc.ts";
 import { currentTeam } from "../../base/session/teams.ts";
 import { isVerbatim } from "../../markdown/elements/verbatim.ts";
 
@@ -44,7 +45,7 @@ function findDesigns(team: string, like: string): Promise<DesignCard[]> {
   const question = `${team} ${like}`;
   const known = cache.get(question);
   if (known) return known.cards;
-  const cards = rpc<DesignCard[]>("designs/find", new URLSearchParams({ team, like }));
+  const cards = rpc("designs/find", toForm({ team, like }));
   cards.catch(() => cache.delete(question));
   cache.set(question, { at: Date.now(), cards });
   return cards;

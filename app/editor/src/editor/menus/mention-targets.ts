@@ -1,5 +1,5 @@
 /** The people and groups of a team that can be mentioned. */
-import { rpc } from "../../base/net/rpc.ts";
+import { rpc, toForm } from "../../base/net/rpc.ts";
 import { createEl, createIcon } from "../../base/dom/dom.ts";
 import { hueOf, initials, fetchMembers } from "../../base/net/members.ts";
 import { match } from "../../base/matching/match.ts";
@@ -18,13 +18,6 @@ export interface MentionTarget {
   anchor: string;
   /** Absent for groups. */
   account?: string;
-}
-
-/** The fields used from `Group` in `crates/model/src/people/group.rs`. */
-interface Group {
-  id: string;
-  name: string;
-  members: readonly unknown[];
 }
 
 let cache: { team: string; at: number; targets: Promise<readonly MentionTarget[]> } | null = null;
@@ -47,7 +40,7 @@ async function loadPeople(team: string): Promise<MentionTarget[]> {
 }
 
 async function loadGroups(team: string): Promise<MentionTarget[]> {
-  const all = await rpc<readonly Group[]>("groups/list", new URLSearchParams({ team }));
+  const all = await rpc("groups/list", toForm({ team }));
   // Mentioning an empty group would notify no one.
   const some = all.filter(({ members }) => members.length > 0);
   return some.map(({ id, name, members }) => ({ name, detail: `group of ${members.length}`, anchor: `group-${id}` }));

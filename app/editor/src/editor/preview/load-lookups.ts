@@ -2,6 +2,7 @@
 import type { Extension, Text } from "@codemirror/state";
 import { ViewPlugin, type EditorView, type ViewUpdate } from "@codemirror/view";
 
+import type { Hint, ProposalPictures } from "../../base/contract/generated.ts";
 import type { Closable } from "../../base/contract/contract.ts";
 import { definitionsIn } from "../../markdown/elements/definitions.ts";
 import { mayHaveEmoji } from "../../markdown/elements/emoji.ts";
@@ -15,12 +16,6 @@ import { whenLoaded } from "../../base/net/chunks.ts";
 
 /** A line in which a picture or a definition may have changed. */
 const PICTURE_LINE = /!\[|\]:|<img|\bsrc(set)?\s*=/i;
-
-/** The answer of `pictures/list`. */
-interface PictureList {
-  source: string | null;
-  pictures: Record<string, string>;
-}
 
 class LookupLoader {
   readonly #view: EditorView;
@@ -77,7 +72,7 @@ class LookupLoader {
     // The offline page has no socket for hints, and gives way to the server's page once it can.
     if (this.#hints || document.documentElement.hasAttribute("data-offline") || !hasPictureByPath(text, definitions)) return;
     this.#hints = listen((json) => {
-      const hint = JSON.parse(json) as { noun: string; id?: string };
+      const hint = JSON.parse(json) as Hint;
       if (hint.noun === "all" || (hint.noun === "proposal" && hint.id === this.#proposal)) void this.fetchPictures();
     });
     void this.fetchPictures();
@@ -95,8 +90,8 @@ function linesAround(doc: Text, from: number, to: number): string {
   return doc.sliceString(doc.lineAt(from).from, doc.lineAt(to).to);
 }
 
-function listPictures(proposal: string, signal?: AbortSignal): Promise<PictureList | null> {
-  return rpc<PictureList>("pictures/list", { proposal }, signal).catch(() => null);
+function listPictures(proposal: string, signal?: AbortSignal): Promise<ProposalPictures | null> {
+  return rpc("pictures/list", { proposal }, signal).catch(() => null);
 }
 
 /** Takes the proposal's id. */

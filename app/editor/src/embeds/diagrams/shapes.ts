@@ -1,10 +1,10 @@
 /** Where the boxes, arrows and messages of a drawing are, in px from its corner at its natural size. */
+import type { ShownPart } from "../../base/contract/generated.ts";
 
 export type Point = [x: number, y: number];
 export type Rect = [x: number, y: number, width: number, height: number];
 
-/** Added, removed or changed. */
-export type Sign = "+" | "−" | "~";
+export type { Sign } from "../../base/contract/generated.ts";
 
 export interface Outline {
   /** A box, or an arrow's label. */
@@ -14,14 +14,7 @@ export interface Outline {
 }
 
 /** What the server's scanner and Mermaid must agree on. */
-export interface Identity {
-  /** A box's id, or the id at an arrow's start. */
-  id: string;
-  target: string | null;
-  label: string;
-  /** Equal for the boxes of one subgraph. */
-  group: number | null;
-}
+export type Identity = Pick<ShownPart, "id" | "target" | "label" | "group">;
 
 export type Shape = Identity & Outline;
 

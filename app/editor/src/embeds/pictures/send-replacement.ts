@@ -30,6 +30,6 @@ export async function uploadReplacement(shown: Element | null, file: File, apply
  */
 export async function replaceOnServer(proposal: string | null, address: string, picture: string): Promise<string> {
   const [design, team, number] = /^\/teams\/([^/]+)\/designs\/(\d+)/.exec(location.pathname) ?? [];
-  const changed = await rpc<number>("pictures/replace", { team, number: Number(number), proposal, address, picture });
+  const changed = await rpc("pictures/replace", { team: team!, number: Number(number), proposal, address, picture });
   return `${design}/proposals/${changed}`;
 }

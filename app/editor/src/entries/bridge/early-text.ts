@@ -5,7 +5,9 @@
  * opens its card. The page then takes over the open card and the selection, and replays no click on a card. A script that runs this early
  * must add no node before the text, because hydration expects the server's nodes there.
  */
-import type { EditorHandle, ReaderHandle, Status } from "../../base/contract/contract.ts";
+import type { Variants } from "../../base/contract/variants.ts";
+import type { TextEvent } from "../../base/contract/generated.ts";
+import type { EditorHandle, ReaderHandle } from "../../base/contract/contract.ts";
 import type { OnEvent } from "./deferred.ts";
 
 /** How long the page waits for the text. On a slower phone the page starts between the text arriving and its first paint. */
@@ -70,6 +72,6 @@ export class EarlyText<H extends ReaderHandle> {
 
 /** Whether the event is an editor's status other than "connecting". */
 function hasText(json: string): boolean {
-  const { status } = JSON.parse(json) as { status?: { status: Status } };
+  const { status } = JSON.parse(json) as Variants<TextEvent>;
   return status !== undefined && status.status !== "connecting";
 }

@@ -1,4 +1,5 @@
 /** "Your first review": the card that leads whoever loaded the sample through its review, and ticks off what they do. */
+import type { Hint } from "../../base/contract/generated.ts";
 import type { Closable } from "../../base/contract/contract.ts";
 import { listen } from "../../base/net/events.ts";
 import { announce } from "../../base/dom/toast.ts";
@@ -72,7 +73,7 @@ async function load(): Promise<typeof known> {
 }
 
 function onHint(hint: string): void {
-  const { noun } = JSON.parse(hint) as { noun: string };
+  const { noun } = JSON.parse(hint) as Hint;
   if (noun === "access" || noun === "all") isVisitorKnown = false;
   if (noun !== "inbox") void refresh();
 }

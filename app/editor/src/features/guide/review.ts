@@ -1,4 +1,5 @@
 /** Reads how far the visitor has come with the sample's review. The ticks come from here, so they are right on any device. */
+import type * as Rust from "../../base/contract/generated.ts";
 import { RpcError, rpc } from "../../base/net/rpc.ts";
 
 /** The design that the sample opens with (`crates/sample`). */
@@ -24,25 +25,15 @@ export interface Review {
   next: string;
 }
 
-interface Person {
-  id: string | null;
-  name: string;
-}
-
-/** The fields of `ProposalPage`, `Thread` and `ReviewBoard` in `crates/model` that the guide needs. */
+/** The parts of the server's answers that the guide needs. */
 export interface Answers {
-  page: {
-    id: string;
+  page: Pick<Rust.ProposalPage, "id" | "by" | "archived" | "ready" | "edited"> & {
     state: string;
-    by: Person;
-    archived: boolean;
-    ready: boolean;
-    edited: boolean;
-    revisions: { number: number; at: string }[];
-    next: { sentence: string } | null;
+    revisions: Pick<Rust.RevisionSummary, "number" | "at">[];
+    next: Pick<Rust.NextStep, "sentence"> | null;
   };
-  threads: { resolved: { by: Person } | null; comments: { by: Person; at: string; outcome: string | null }[] }[];
-  board: { reviews: { by: Person; revision: number; verdict: string; standing: unknown }[] };
+  threads: { resolved: Pick<Rust.Resolution, "by"> | null; comments: Pick<Rust.Comment, "by" | "at" | "outcome">[] }[];
+  board: { reviews: (Pick<Rust.Review, "by" | "revision"> & { verdict: string; standing: unknown })[] };
 }
 
 export const GONE: Review = {
@@ -59,12 +50,9 @@ export const GONE: Review = {
 /** Throws if the server cannot be asked. */
 export async function loadReview(team: string, visitor: string): Promise<Review> {
   try {
-    const page = await rpc<Answers["page"]>("proposals/get", { team, design: DESIGN, number: 1 });
+    const page = await rpc("proposals/get", { team, design: DESIGN, number: 1 });
     const about = { proposal: page.id };
-    const [threads, board] = await Promise.all([
-      rpc<Answers["threads"]>("threads/list", about),
-      rpc<Answers["board"]>("reviews/board", about),
-    ]);
+    const [threads, board] = await Promise.all([rpc("threads/list", about), rpc("reviews/board", about)]);
     return readReview({ page, threads, board }, visitor);
   } catch (error) {
     if (error instanceof RpcError && error.answer?.status === 404) return GONE;

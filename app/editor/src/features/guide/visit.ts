@@ -19,17 +19,9 @@ export interface Visit extends Visitor {
   path: string;
 }
 
-/** The fields of `Me` in `crates/model` that the guide needs. */
-interface Me {
-  account: string;
-  name: string;
-  teams: { team: string; slug: string; role: string; state: string }[];
-  sample: { team: string } | null;
-}
-
 /** Returns null unless the user has a sample that can still be played. Throws if the server cannot be asked. */
 export async function loadVisitor(): Promise<Visitor | null> {
-  const me = await rpc<Me | null>("accounts/me", {});
+  const me = await rpc("accounts/me", {});
   const active = me?.teams.filter(({ state }) => state === "active") ?? [];
   const sample = active.find(({ slug }) => slug === me?.sample?.team);
   if (!me || !sample) return null;

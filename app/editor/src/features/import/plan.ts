@@ -1,4 +1,5 @@
 /** Asks the server's recogniser what an import would do. Nothing is made here. */
+import type { Entry as Described } from "../../base/contract/generated.ts";
 import type { Archive, Entry, Properties } from "./read/archive.ts";
 import { type Choice, openChoice } from "./read/choice.ts";
 import { isAttachable, isText, readText, readUpTo, sha256 } from "./read/content.ts";
@@ -11,14 +12,6 @@ import type { Work } from "./work.ts";
 const BATCH = { bytes: 2_000_000, files: 500 };
 /** A picture is hashed in memory. One that is merely too large to upload is still hashed, so that its design gets that warning. */
 const MAX_HASHED_MB = 50;
-
-/** What the recogniser is told about a file. */
-interface Described {
-  path: string;
-  facts?: unknown;
-  hash?: string;
-  problem?: string;
-}
 
 /** Reads what was chosen, converts its documents, and returns the plan. */
 export async function planChoice(choice: Choice, work: Work): Promise<Plan> {
@@ -47,11 +40,11 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
       warnings.set(entry.path, [...(entry.warnings ?? []), ...notes]);
     }
     if (texts.length === 0) continue;
-    const facts = await call<unknown[]>(work, "describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })) });
+    const facts = await call(work, "describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })) });
     for (const [at, { file }] of texts.entries()) file.facts = facts[at];
   }
   work.progress("Looking for designs", 0, 0);
-  const answer = await call<{ may_accept: boolean; rows: PlannedRow[] }>(work, "plan", { entries: described });
+  const answer = await call(work, "plan", { entries: described });
   const files = new Map(entries.map((entry) => [entry.path, entry]));
   const rows = answer.rows.map(({ path, ...row }) => {
     const isMarkdown = warnings.has(path) && !/\.ya?ml$/i.test(path);

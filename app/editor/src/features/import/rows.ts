@@ -1,47 +1,21 @@
 /** The rows of an import: what the server planned, what the user corrected, and what came of it. */
+import type * as Rust from "../../base/contract/generated.ts";
 import type { Entry } from "./read/archive.ts";
 
 /** The states that an imported design can have. */
-export const STATES = ["proposed", "accepted", "implemented", "superseded", "withdrawn", "rejected", "deferred"] as const;
+export const STATES = [
+  "proposed",
+  "accepted",
+  "implemented",
+  "superseded",
+  "withdrawn",
+  "rejected",
+  "deferred",
+] as const satisfies Rust.ImportState[];
 
-/** An author as the text names them. */
-export interface Author {
-  name: string;
-  email: string | null;
-}
-
-/** A row of the answer of `archives/plan`. */
-export interface PlannedRow {
-  path: string;
-  /** `keep` is no design, but is stored so that links to it work. */
-  action: "create" | "change" | "same" | "keep" | "skip";
-  why: string;
-  number: number | null;
-  name: string | null;
-  title: string;
-  state: (typeof STATES)[number];
-  /** The state in the file's own words. */
-  status: string;
-  /** The word that decided the state, `none` without one, and `empty` for an empty file. */
-  status_word: string;
-  /** A sentence that says how the state was guessed, unless the file plainly says it. */
-  guess: string | null;
-  /** "2017", "2017-06" or "2017-06-30". */
-  date: string | null;
-  authors: Author[];
-  /** The path of the design that supersedes it. */
-  successor: string | null;
-  /** The path of the design whose appendix it is. */
-  parent: string | null;
-  moved: boolean;
-  /** The file of each picture, by the key of its address in the text. */
-  pictures: Record<string, { path: string; hash: string }>;
-  /** The PDFs and pictures that the text links to. */
-  attachments: { address: string; path: string; is_stored: boolean }[];
-  /** The web address by which the archive links to its own files. */
-  repository: string | null;
-  fingerprint: string;
-  warnings: string[];
+/** A row of the answer of `archives/plan`, without the fields that only the command line uses. */
+export interface PlannedRow extends Omit<Rust.Row, "can_create" | "possible_dates" | "attachments"> {
+  attachments: Omit<Rust.Row["attachments"][number], "hash">[];
 }
 
 /** What can be corrected, as it is typed. */
@@ -132,12 +106,12 @@ export function corrected({ fields, planned }: Row): Pick<PlannedRow, "number" |
 }
 
 /** Semicolons separate names that have commas themselves, such as "Lee, Ann". */
-function formatAuthors(authors: readonly Author[]): string {
+function formatAuthors(authors: readonly Rust.Author[]): string {
   const names = authors.map(({ name, email }) => (email && email !== name ? `${name} <${email}>` : name));
   return names.some((name) => name.includes(",")) ? `${names.join("; ")};` : names.join(", ");
 }
 
-function parseAuthors(text: string): Author[] {
+function parseAuthors(text: string): Rust.Author[] {
   return text.split(text.includes(";") ? ";" : ",").flatMap((part) => {
     const email = /[^\s<>()]+@[^\s<>()]+/.exec(part)?.[0] ?? null;
     const name =

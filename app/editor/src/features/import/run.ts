@@ -1,6 +1,7 @@
 /** Sends the rows of a plan. Each call makes a whole design or nothing, so a run can stop anywhere and be started again. */
 import { toBase64 } from "lib0/buffer";
 
+import type { KeepFile } from "../../base/contract/generated.ts";
 import { RpcError } from "../../base/net/rpc.ts";
 import { planArchive } from "./plan.ts";
 import { MAX_FILE_MB, readText, readUpTo } from "./read/content.ts";
@@ -13,11 +14,7 @@ import type { Work } from "./work.ts";
 const AT_ONCE = 3;
 
 /** A file as the operations take it. */
-interface Content {
-  text: string;
-  pictures: Record<string, { url: string; source: string }>;
-  fingerprint: string;
-}
+type Content = Pick<KeepFile, "text" | "pictures" | "fingerprint">;
 
 /** The import of one plan, over as many runs as it takes. */
 export class Importer {
@@ -66,7 +63,7 @@ export class Importer {
     const parent = this.#rows.get(row.planned.parent ?? "");
     if (row.action === "keep" && parent?.action === "create" && !this.#sent.has(parent))
       throw new Unreadable("The design that it belongs to was not imported.");
-    if (moved) await call(work, "move", { number, path });
+    if (moved) await call(work, "move", { number: number!, path });
     const outcome: Outcome = { number, proposal: null, warnings: [] };
     if (row.action === "same") return outcome;
     const content = await this.#content(row, outcome.warnings, work);
@@ -78,8 +75,8 @@ export class Importer {
       await call(work, "keep", { path, ...content, parent: row.planned.parent });
       return outcome;
     }
-    const { proposal, conflicts } = await call<{ proposal: number | null; conflicts: number }>(work, "update", {
-      number,
+    const { proposal, conflicts } = await call(work, "update", {
+      number: number!,
       ...content,
       authors: [],
     });

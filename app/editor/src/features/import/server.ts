@@ -1,7 +1,7 @@
 /** Calls to the server during an import, and what their failures mean for it. */
 import { withActor } from "../../base/net/acting.ts";
 import { PROXY_LIMIT } from "../../base/net/proxy-limit.ts";
-import { RpcError, retryAfter, rpc } from "../../base/net/rpc.ts";
+import { type Input, type Operation, type Output, RpcError, retryAfter, rpc } from "../../base/net/rpc.ts";
 import type { Work } from "./work.ts";
 
 /** For a rate limit that does not say how long to wait, as a proxy's may not. */
@@ -9,9 +9,16 @@ const DEFAULT_WAIT_SECONDS = 5;
 /** Nobody watches a longer wait, so the import stops and says when to continue. */
 const MAX_WAIT_SECONDS = 120;
 
+/** The names of the operations below `archives/`. */
+type Step<Address = Operation> = Address extends `archives/${infer Name}` ? Name : never;
+
 /** Calls an operation on the team's archive, and waits out rate limits. */
-export function call<T>(work: Work, name: string, params: object): Promise<T> {
-  return patiently(work, () => rpc<T>(`archives/${name}`, { team: work.team, ...params }, work.signal));
+export function call<Name extends Step>(
+  work: Work,
+  name: Name,
+  params: Omit<Input<`archives/${Name}`>, "team">,
+): Promise<Output<`archives/${Name}`>> {
+  return patiently(work, () => rpc(`archives/${name}`, { team: work.team, ...params } as Input<`archives/${Name}`>, work.signal));
 }
 
 /** Uploads a picture with its exact pixels and returns its address. Fails as `call` does. */

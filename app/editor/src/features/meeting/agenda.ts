@@ -1,5 +1,5 @@
 /** The agenda, which takes the outline's place during a meeting. */
-import type { AgendaPoint } from "../../base/contract/meeting-contract.ts";
+import type { AgendaPoint, MeetingOutcome } from "../../base/contract/meeting-contract.ts";
 import { createEl, createIcon } from "../../base/dom/dom.ts";
 import { focusInPlace } from "../../base/viewport/focus.ts";
 import { revealInList } from "../../base/viewport/scroll.ts";
@@ -65,7 +65,7 @@ export class Agenda {
     });
     const [mark, text, row] = [createEl("span", "pin"), createEl("span"), createEl("li")];
     mark.ariaHidden = "true";
-    mark.append(outcome ? createIcon(ICONS[outcome]) : String(index + 1));
+    mark.append(outcome ? createIcon(ICONS[outcome as MeetingOutcome]) : String(index + 1));
     if (outcome) mark.dataset.outcome = outcome;
     text.append(createEl("span", "agenda-words", words), createEl("small", "", blocking ? `Blocking · ${about}` : about));
     if (isCurrent) button.ariaCurrent = "step";

@@ -1,16 +1,11 @@
 /** The person and the date of a follow-up. */
+import type { Candidate } from "../../base/contract/generated.ts";
 import { rpc } from "../../base/net/rpc.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { focusInPlace } from "../../base/viewport/focus.ts";
 
 /** The server names this many people at most, so a larger team needs the search. */
 const MAX_CANDIDATES = 20;
-
-/** The fields used from `Candidate` in `crates/model/src/review/request.rs`. */
-interface Candidate {
-  who: { person?: string };
-  name: string;
-}
 
 export class FollowUpFields {
   readonly element = createEl("fieldset", "follow-up-fields");
@@ -44,11 +39,13 @@ export class FollowUpFields {
     const show = (found: Candidate[]): void => {
       if (like !== this.#search.value) return;
       const chosen = this.person.value;
-      const options = found.flatMap(({ who, name }) => (who.person ? [new Option(name, who.person, false, who.person === chosen)] : []));
+      const options = found.flatMap(({ who, name }) =>
+        "person" in who ? [new Option(name, who.person, false, who.person === chosen)] : [],
+      );
       this.person.replaceChildren(new Option("Choose…", ""), ...options);
       if (options.length >= MAX_CANDIDATES) this.#search.hidden = false;
     };
-    rpc<Candidate[]>("proposals/candidates", { proposal: this.#proposal, like }).then(show, this.#onError);
+    rpc("proposals/candidates", { proposal: this.#proposal, like }).then(show, this.#onError);
   }
 }
 

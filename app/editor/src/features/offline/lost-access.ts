@@ -1,12 +1,9 @@
 /** Removes what this device has stored of designs and teams that the user may no longer read. */
+import type { StoredAccess as Access, StoredSubject as Subject } from "../../base/contract/generated.ts";
 import { rpc } from "../../base/net/rpc.ts";
 import { forgetChoicesWhere, recentChoices, type Choice } from "../palette/recent-choices.ts";
 import { listStoredProposals, removeCopy, revokeCopy } from "../../sync/offline/copies.ts";
 import type { FieldDraft, FieldDrafts } from "../../sync/offline/field-drafts.ts";
-
-/** `StoredSubject` and `StoredAccess` in `crates/model/src/writing/stored.rs`. */
-type Subject = { id: string } | { team: string; design: number | null };
-type Access = "kept" | "restricted" | "lost";
 
 interface Stored {
   subject: Subject;
@@ -37,7 +34,7 @@ export async function removeUnreadable(account: string, drafts: FieldDrafts): Pr
   ];
   while (stored.length > 0) {
     const some = stored.splice(0, MAX_SUBJECTS);
-    const answers = await rpc<Access[]>("readers/stored", { subjects: some.map(({ subject }) => subject) });
+    const answers = await rpc("readers/stored", { subjects: some.map(({ subject }) => subject) });
     await Promise.allSettled(answers.map((access, at) => some[at]!.apply(access)));
   }
 }

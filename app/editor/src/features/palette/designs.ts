@@ -1,7 +1,8 @@
 /** Searches the designs of the user's teams as they type. */
+import type { SearchResults } from "../../base/contract/generated.ts";
 import { rpc, RpcError, type RpcFailure } from "../../base/net/rpc.ts";
 import type { PaletteItem } from "./item.ts";
-import { allResultsItems, designItem, resultItem, type DesignSummary, type SearchResults } from "./results.ts";
+import { allResultsItems, designItem, resultItem } from "./results.ts";
 import type { Team } from "../../base/session/teams.ts";
 
 /** Short enough to feel immediate, and long enough that a quickly typed word is one request. It also keeps typing below the limit on searches. */
@@ -51,7 +52,7 @@ export class DesignSearch {
 
   /** Fetches the recently changed designs. A failure is left to the first search to report. */
   async loadRecent(signal: AbortSignal): Promise<void> {
-    const list = async ({ slug }: Team) => (await rpc<DesignSummary[]>("designs/active", { team: slug }, signal)).map((design) => designItem(design, slug, this.#teams));
+    const list = async ({ slug }: Team) => (await rpc("designs/active", { team: slug }, signal)).map((design) => designItem(design, slug, this.#teams));
     const lists = await Promise.all(this.#teams.slice(0, MAX_RECENT_TEAMS).map((team) => list(team).catch(() => [])));
     for (const item of lists.flat()) this.#known.set(item.id, item);
     this.#onChange();
@@ -86,7 +87,7 @@ export class DesignSearch {
     const { signal } = (this.#request = new AbortController());
     const teams = this.#teams;
     try {
-      const found = await rpc<SearchResults>("search/teams", { teams: teams.map(({ slug }) => slug), query, exact }, signal);
+      const found = await rpc("search/teams", { teams: teams.map(({ slug }) => slug), query, exact }, signal);
       if (signal.aborted) return;
       this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found.teams, query, exact, teams), totals: found.teams, corrections: found.corrections };
       this.#cache.set(`${exact} ${query}`, this.answer);

@@ -1,19 +1,14 @@
 /** The destinations and actions that the palette offers on every page. */
 import { setTheme, type Theme } from "../../base/dom/color-scheme.ts";
 import { SHORTCUTS } from "../../base/keys/registry.ts";
-import { rpc } from "../../base/net/rpc.ts";
+import { rpc, toForm } from "../../base/net/rpc.ts";
 import { navigate } from "./navigate.ts";
 import type { PaletteItem } from "./item.ts";
 import { currentTeam, type Team } from "../../base/session/teams.ts";
 
-/** The fields used from `Me` in `crates/model/src/people/account.rs`. */
-interface Me {
-  teams: { slug: string; name: string; role: string }[];
-}
-
 /** Returns the teams in which the user may create a design. */
 export async function fetchWritableTeams(signal: AbortSignal): Promise<Team[]> {
-  const me = await rpc<Me | null>("accounts/me", new URLSearchParams(), signal);
+  const me = await rpc("accounts/me", toForm({}), signal);
   return (me?.teams ?? []).filter(({ role }) => role === "editor" || role === "admin");
 }
 

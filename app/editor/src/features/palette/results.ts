@@ -1,39 +1,11 @@
 /** Turns the server's designs and search results into palette items. */
+import type { DesignSummary, SearchResult, SearchResults } from "../../base/contract/generated.ts";
 import { stateLabel } from "../../markdown/references/cards.ts";
-import { byline, type ImportFacts, importedYear } from "../../markdown/references/imported.ts";
+import { byline, importedYear } from "../../markdown/references/imported.ts";
 import { designName, designUrl } from "../../markdown/references/names.ts";
 import type { DesignFacts, PaletteItem, Segment } from "./item.ts";
 import { navigate } from "./navigate.ts";
 import type { Team } from "../../base/session/teams.ts";
-
-/** The fields used from `DesignSummary` in `crates/model/src/library/design.rs`. */
-export interface DesignSummary {
-  number: number;
-  title: string;
-  state: string;
-  current: { status: string } | null;
-  closed_as: string | null;
-  changed: string;
-  imported?: ImportFacts;
-}
-
-/** The fields used from `SearchResults` in `crates/model/src/library/search.rs`. */
-export interface SearchResults {
-  items: SearchResult[];
-  teams: { team: string; total: number }[];
-  corrections: { typed: string; used: string }[];
-}
-
-interface SearchResult {
-  team: string;
-  design: DesignSummary;
-  comment: { by: { name: string }; is_review: boolean } | null;
-  title_html: string;
-  detail_html: string;
-  missing: string[];
-  link: string;
-  at: string;
-}
 
 /** As in `app/src/components/ui/badge.rs`. */
 const TONES: Readonly<Record<string, string>> = {

@@ -28,7 +28,7 @@ export function isMissingFile({ origin, pathname }: URL | HTMLAnchorElement): Pr
   const known = missing.get(pathname);
   if (known && Date.now() - known.at < CACHE_MS) return known.isMissing;
   const isMissing = queue
-    .then(async () => "Missing" in (await rpc<object>("archives/find", { team, path: decodeURIComponent(path) })))
+    .then(async () => "Missing" in (await rpc("archives/find", { team, path: decodeURIComponent(path) })))
     .catch(() => false);
   missing.set(pathname, { at: Date.now(), isMissing });
   queue = isMissing;

@@ -1,22 +1,6 @@
 /** Fetches and caches summaries of referenced designs, batching lookups into one request. */
+import type { ClosedAs, DesignCard, DesignState } from "../../base/contract/generated.ts";
 import { rpc } from "../../base/net/rpc.ts";
-import type { ImportFacts } from "./imported.ts";
-import type { DesignPlace } from "./names.ts";
-
-/** Mirrors `DesignCard` in `crates/model/src/library/design.rs`. */
-export interface DesignCard {
-  number: number;
-  title: string;
-  state: string;
-  /** The newest open proposal: its number and state. */
-  proposal: [number: number, state: string] | null;
-  /** That proposal's id and status. */
-  status?: [id: string, status: string] | null;
-  owner: { name: string };
-  imported?: ImportFacts;
-  archived: boolean;
-  moved_to?: DesignPlace;
-}
 
 /** A design's state changes only a few times in its life. */
 const CACHE_TTL_MS = 60_000;
@@ -67,7 +51,7 @@ export class DesignCardCache {
 
   async #fetchBatch(wanted: [number, (card: DesignCard | null) => void][]): Promise<void> {
     try {
-      const cards = await rpc<DesignCard[]>("designs/cards", { team: this.#team, numbers: wanted.map(([number]) => number) });
+      const cards = await rpc("designs/cards", { team: this.#team, numbers: wanted.map(([number]) => number) });
       const found = new Map(cards.map((card) => [card.number, card]));
       for (const [number, resolve] of wanted) resolve(found.get(number) ?? null);
     } catch {
@@ -80,7 +64,7 @@ export class DesignCardCache {
   }
 }
 
-export function stateLabel({ state, archived = false }: Pick<DesignCard, "state"> & Partial<Pick<DesignCard, "archived">>, status?: string): string {
+export function stateLabel({ state, archived = false }: { state: DesignState | ClosedAs } & Partial<Pick<DesignCard, "archived">>, status?: string): string {
   // A design that is only proposed has its proposal's status.
   return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? "draft") : state);
 }

@@ -1,9 +1,10 @@
 /** Hover cards with the title and state of referenced designs, in the reader, comments and the editor. */
+import type { DesignCard } from "../../base/contract/generated.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { HoverCard } from "../../base/dom/hover-card.ts";
 import { currentTeam, teamsOnPage } from "../../base/session/teams.ts";
 import { adoptStyles } from "../../base/dom/style-sheet.ts";
-import { DesignCardCache, proposalLabel, stateLabel, type DesignCard } from "./cards.ts";
+import { DesignCardCache, proposalLabel, stateLabel } from "./cards.ts";
 import { byline, importedYear } from "./imported.ts";
 import { meaningOf } from "./meaning.ts";
 import { designName, fullDesignName, parseDesignName, parseDesignUrl, type DesignPlace } from "./names.ts";

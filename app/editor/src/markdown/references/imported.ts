@@ -1,13 +1,5 @@
 /** What a design that came with an archive shows in place of its importer and the day of the import. */
-
-/** The fields used from `ImportFacts` in `crates/model/src/library/origin.rs`. */
-export interface ImportFacts {
-  authors: { name: string }[];
-  /** `2017`, `2017-06` or `2017-06-30`. */
-  date: string | null;
-  summary: string;
-  is_untouched: boolean;
-}
+import type { ImportFacts } from "../../base/contract/generated.ts";
 
 /** As `ImportFacts::byline`. Empty if the authors are unknown. */
 export function byline({ authors }: ImportFacts): string {

@@ -1,10 +1,9 @@
 /** Which design `D-7` means on this page. A design that was moved keeps the meaning of the names that came with it. */
-import { rpc } from "../../base/net/rpc.ts";
+import { type Output, rpc } from "../../base/net/rpc.ts";
 import { currentTeam, teamsOnPage } from "../../base/session/teams.ts";
 import type { DesignPlace } from "./names.ts";
 
-/** Mirrors `CarriedNames` in `crates/model/src/library/references.rs`. */
-type CarriedNames = Record<string, DesignPlace | null>;
+type CarriedNames = Output<"designs/carried_names">;
 
 /** By team and number. An answer stays usable, because a design that moves on leaves a page that leads there. */
 const cache = new Map<string, Promise<CarriedNames>>();
@@ -27,7 +26,7 @@ export async function meaningOf(number: number): Promise<DesignPlace | null> {
 
 function carriedNames(team: string, number: number): Promise<CarriedNames> {
   const key = `${team} ${number}`;
-  const names = cache.get(key) ?? rpc<CarriedNames>("designs/carried_names", { team, number });
+  const names = cache.get(key) ?? rpc("designs/carried_names", { team, number });
   cache.set(key, names);
   names.catch(() => cache.delete(key));
   return names;

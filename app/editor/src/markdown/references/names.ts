@@ -1,4 +1,5 @@
 /** How texts refer to designs and people. `crates/model/src/library/references.rs` has the same rules and explains them. */
+import type { ForeignDesign } from "../../base/contract/generated.ts";
 
 /** Matches a design name at the start of a text, unless it continues into a longer token. */
 const DESIGN = /^D-([1-9]\d{0,8})(?![\p{L}\p{N}]|[-/@][\p{L}\p{N}]|\.\d)/u;
@@ -17,10 +18,7 @@ export function designName(number: number): string {
   return `D-${number}`;
 }
 
-export interface DesignPlace {
-  team: string;
-  number: number;
-}
+export type DesignPlace = ForeignDesign;
 
 export function fullDesignName({ team, number }: DesignPlace): string {
   return `${team}/${designName(number)}`;

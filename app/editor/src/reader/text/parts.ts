@@ -1,18 +1,13 @@
 /** The boxes, arrows and messages of a text's diagrams, as far as threads need them. `diagrams/` draws them, and loads on demand. */
-import type { Identity, Sign } from "../../embeds/diagrams/shapes.ts";
+import type { Optional } from "../../base/contract/variants.ts";
+import type { SignedPart } from "../../base/contract/generated.ts";
 
 /** The element that lies over one part. */
 export const PART = ".diagram-part";
 const LAYER = ".diagram-parts";
 
-/** As `crates/render/src/drawings/diagrams/part.rs` writes it. Ranges are UTF-16 offsets of the source. */
-export interface Part extends Identity {
-  name: string;
-  span: [number, number];
-  /** With the white space around. */
-  reach: [number, number];
-  sign?: Sign | null;
-}
+/** Only a part of a changed diagram can have a sign. */
+export type Part = Optional<SignedPart, "sign">;
 
 /** The parts that lie over one drawing. */
 export interface Layer {

@@ -2,6 +2,7 @@
  * Drafts of multi-line fields, stored until sent or discarded. They go to `localStorage`, which is written synchronously before a page closes, or to the
  * server if the team allows no offline copies, the design is restricted or the device is full.
  */
+import type { SaveFieldDraft } from "../../base/contract/generated.ts";
 import { actingAs } from "../../base/net/acting.ts";
 import { rpc } from "../../base/net/rpc.ts";
 import { playableBy, type SignedInUser } from "../../base/session/last-user.ts";
@@ -12,13 +13,8 @@ const RETRY_MS = 5_000;
 /** Browsers allow 64 KB of keepalive requests in total, and one UTF-16 unit can take three bytes. */
 const MAX_KEEPALIVE_LENGTH = 20_000;
 
-export interface FieldDraft {
-  /** The team's slug. */
-  team: string;
-  field: string;
-  /** Empty to delete the draft. */
-  text: string;
-}
+/** `team` is the team's slug. An empty text deletes the draft. */
+export type FieldDraft = SaveFieldDraft;
 
 export class FieldDrafts {
   #user: SignedInUser | null = null;
@@ -122,7 +118,7 @@ export class FieldDrafts {
   #list(team: string): Promise<Map<string, string>> {
     const known = this.#serverDrafts.get(team);
     if (known) return known;
-    const listed = rpc<[string, string][]>("fields/list", { team }).catch(() => (this.#serverDrafts.delete(team), []));
+    const listed = rpc("fields/list", { team }).catch(() => (this.#serverDrafts.delete(team), []));
     this.#serverDrafts.set(team, listed.then((drafts) => new Map(drafts)));
     return this.#serverDrafts.get(team)!;
   }

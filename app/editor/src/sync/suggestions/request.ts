@@ -1,19 +1,14 @@
 /** The request that sends suggestions to the server. */
+import type { Suggest, SuggestionInput, SuggestionSaveResult } from "../../base/contract/generated.ts";
 import { withActor } from "../../base/net/acting.ts";
 import type { Refusal, SuggestedEdit } from "../../base/contract/contract.ts";
 import { reportProxyLimit } from "../../base/net/proxy-limit.ts";
-import { whenLoaded } from "../../base/net/chunks.ts";
+import { type Operation, readFailure, rpc, toForm } from "../../base/net/rpc.ts";
 
 const TIMEOUT_MS = 30_000;
 
 /** A suggestion's current state. Empty edits withdraw it. */
-export interface Suggestion {
-  /** The id of both the suggestion and its thread. */
-  thread: string;
-  edits: SuggestedEdit[];
-  /** Its passage has changed since it was typed, and the server should keep it all the same. */
-  outdated?: true;
-}
+export type Suggestion = SuggestionInput;
 
 /** An edit's text without its position. */
 export type EditText = Pick<SuggestedEdit, "original" | "replacement">;
@@ -49,15 +44,15 @@ const PROBLEMS: Readonly<Record<string, SuggestionProblem>> = { 413: "unfit", 42
 
 /** Sends suggestions and returns their results in order. Throws `RefusedError`, or any other error if a retry may help. */
 export async function postSuggestions(proposal: string, suggested: Suggestion[], account?: string): Promise<SuggestResult[]> {
-  const response = await fetch(withActor("/rpc/suggestions/suggest", account), {
+  const response = await fetch(withActor("/rpc/suggestions/suggest" satisfies `/rpc/${Operation}`, account), {
     method: "POST",
     headers: { "Content-Type": "application/json", Accept: "application/json" },
-    body: JSON.stringify({ proposal, suggested }),
+    body: JSON.stringify({ proposal, suggested } satisfies Suggest),
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
   reportProxyLimit(response);
   const reason = REASONS[response.status];
-  if (reason) throw new RefusedError(reason, PROBLEMS[(await conflictCode(response)) ?? response.status] ?? null);
+  if (reason) throw new RefusedError(reason, PROBLEMS[(await readFailure(response)).code ?? response.status] ?? null);
   if (!response.ok) throw new Error(`the server answered ${response.status}`);
   const results: unknown = await response.json();
   if (!isResultList(results, suggested.length)) throw new Error("unexpected response from the server");
@@ -67,17 +62,10 @@ export async function postSuggestions(proposal: string, suggested: Suggestion[],
 
 /** Fetches decisions directly. The page's list arrives later and omits suggestions whose text is gone. */
 async function fetchDecisions(proposal: string): Promise<Map<string, Decision>> {
-  const { rpc } = await whenLoaded(() => import("../../base/net/rpc.ts"));
-  const threads = await rpc<{ id: string; suggestion: { state: string; edits: EditText[] } | null }[]>("threads/list", new URLSearchParams({ proposal }));
+  const threads = await rpc("threads/list", toForm({ proposal }));
   return new Map(threads.flatMap(({ id, suggestion }) => (suggestion ? [[id, { accepted: suggestion.state === "accepted", edits: suggestion.edits }]] : [])));
 }
 
-/** Returns a conflict's error code. */
-async function conflictCode(response: Response): Promise<string | undefined> {
-  const error = (await response.json().catch(() => null)) as { conflict?: { code?: string } } | null;
-  return error?.conflict?.code;
-}
-
-function isResultList(value: unknown, length: number): value is ("kept" | "outdated" | "decided")[] {
+function isResultList(value: unknown, length: number): value is SuggestionSaveResult[] {
   return Array.isArray(value) && value.length === length && value.every((one) => one === "kept" || one === "decided" || one === "outdated");
 }

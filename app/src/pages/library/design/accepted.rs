@@ -2,12 +2,13 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use model::bridge::events::TextEvent;
 use model::ids::ProposalId;
 use model::proposal::RenderedText;
 use model::revision::ComparisonSide;
 
 use super::margin::{DesignMargin, Margin};
-use crate::components::{MountPoint, TextEvent};
+use crate::components::MountPoint;
 use crate::editor;
 
 #[component]

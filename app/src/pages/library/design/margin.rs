@@ -8,10 +8,10 @@ mod state;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use leptos_router::location::Location;
+use model::bridge::marks::ThreadMark;
 use model::ids::ThreadId;
 use model::why::lines::stack_lines;
 use model::why::{PassageHistory, PassageMark};
-use serde::Serialize;
 
 use self::card::PassageCard;
 use self::lines::PassageLines;
@@ -111,16 +111,6 @@ fn follow_links(margin: Margin) {
     });
 }
 
-/// `ReadThread` in `app/editor/src/base/contract/contract.ts`.
-#[derive(Serialize)]
-struct Passage {
-    id: ThreadId,
-    from: u32,
-    to: u32,
-    kind: &'static str,
-    resolved: bool,
-}
-
 /// Keeps the marked passages and the scroll position in step with the margin.
 fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<ThreadId>>, mount_point: MountPoint) {
     Effect::new(move || {
@@ -128,7 +118,8 @@ fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<Th
             let (from, to) = mark.place?;
             // A passage that only open proposals change is measured but, being empty, not painted.
             let to = if mark.words.is_some() { to } else { from };
-            Some(Passage { id: mark.id, from, to, kind: "history", resolved: !mark.has_open_question })
+            let resolved = !mark.has_open_question;
+            Some(ThreadMark { id: mark.id, from, to, old: None, start: "", end: "", kind: "history", resolved, suggestion: None })
         };
         let json = serde_json::to_string(&marks.get().into_iter().filter_map(passage).collect::<Vec<_>>()).unwrap_or_else(|_| "[]".into());
         mount_point.with_mounted(|text| text.set_threads(&json));

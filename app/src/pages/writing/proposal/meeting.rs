@@ -1,46 +1,21 @@
-//! Connects the page to presence and meetings, which `app/editor/src/features/meeting` runs. The types mirror `contract/meeting-contract.ts`.
+//! Connects the page to presence and meetings, which `app/editor/src/features/meeting` runs.
 
 mod agenda;
 
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
-use model::ids::{AccountId, ProposalId, ThreadId};
+use model::bridge::meeting::{AgendaPoint, MeetingCommand, MeetingPage};
 use model::proposal::view::{PageView, Reading};
 use model::rail::ThreadFilter;
 use model::revision::ComparisonSide;
-use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-use self::agenda::{AgendaPoint, agenda};
+use self::agenda::agenda;
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use crate::editor::{self, Attending};
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct MeetingPage {
-    proposal: ProposalId,
-    account: AccountId,
-    text: String,
-    active: Option<ThreadId>,
-    active_is_public: bool,
-    may_conclude: bool,
-    may_assign: bool,
-    agenda: Vec<AgendaPoint>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum Command {
-    Begin {},
-    Open { text: String },
-    Show { thread: Option<ThreadId>, scroll: bool },
-    Scroll { offset: u32, y: i32 },
-    Posted {},
-    End {},
-}
 
 /// Leaves on drop, and keeps the callback alive while the script may call it.
 struct Attendance {
@@ -116,34 +91,34 @@ fn describe(ctx: &ProposalPageContext, agenda: Vec<AgendaPoint>) -> MeetingPage 
     }
 }
 
-fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: Command, open: &dyn Fn(&str)) {
+fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: MeetingCommand, open: &dyn Fn(&str)) {
     let margin = ctx.margin;
     match command {
-        Command::Begin {} => {
+        MeetingCommand::Begin {} => {
             margin.shape.as_list.set(false);
             margin.filter.set(ThreadFilter::Open);
         }
-        Command::Open { text } => open(&text),
-        Command::Show { thread: Some(thread), scroll } => {
+        MeetingCommand::Open { text } => open(&text),
+        MeetingCommand::Show { thread: Some(thread), scroll } => {
             margin.show_card(thread);
             if scroll {
                 margin.show_passage(thread);
             }
         }
-        Command::Show { thread: None, .. } => {
+        MeetingCommand::Show { thread: None, .. } => {
             margin.active.set(None);
             margin.shape.drawer_open.set(false);
         }
-        Command::Scroll { offset, y } => {
+        MeetingCommand::Scroll { offset, y } => {
             margin.position.show(ctx.view.get().reading().map_or(ComparisonSide::Live, |reading| reading.to), offset, y);
         }
-        Command::Posted {} => margin.threads.refetch(),
-        Command::End {} if margin.user.is_reviewer.get() && margin.user.may_discuss.get() => {
+        MeetingCommand::Posted {} => margin.threads.refetch(),
+        MeetingCommand::End {} if margin.user.is_reviewer.get() && margin.user.may_discuss.get() => {
             // Somebody who reads another text keeps that text. A notice already offers a newer revision.
             if ctx.on_screen.get().and_then(Reading::revision) == Some(ctx.newest_revision()) {
                 dialogs.finishing.set(true);
             }
         }
-        Command::End {} => ctx.arrange_rail(false),
+        MeetingCommand::End {} => ctx.arrange_rail(false),
     }
 }

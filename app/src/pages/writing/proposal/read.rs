@@ -3,6 +3,7 @@
 use api::proposals::ReadProposal;
 use leptos::html::Div;
 use leptos::prelude::*;
+use model::bridge::events::TextEvent;
 use model::diff::Comparison;
 use model::error::Result;
 use model::next_step::MainAction;
@@ -14,7 +15,7 @@ use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
 use super::reading::{RenderedBody, refetch_with_threads};
-use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, TextEvent, ThreadedText, served_marks};
+use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, ThreadedText, served_marks};
 use crate::{backend, editor};
 
 #[component]
@@ -108,7 +109,7 @@ fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
     let within = ShownTexts { seq: comparison.seq, old: comparison.old };
     Effect::new(move |_| {
         let Some(body) = body.get() else { return };
-        let handle_event = move |event: TextEvent| match event.apply_to_margin(&margin, within) {
+        let handle_event = move |event: TextEvent| match margin.apply_event(event, within) {
             Some(TextEvent::Changes { changes }) => margin.report_changes(ThreadedText { from, to }, changes),
             Some(TextEvent::Seen { keys }) => margin.tick(keys),
             _ => {}

@@ -4,13 +4,14 @@ use std::time::Duration;
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use model::bridge::events::TextEvent;
 use model::markup::Markup;
 use model::proposal::RenderedText;
 use model::revision::ComparisonSide;
 use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
-use crate::components::{MountPoint, Refetchable, TextEvent};
+use crate::components::{MountPoint, Refetchable};
 use crate::editor;
 
 /// Debounces refetching the text, so that a burst of threads causes one fetch.
@@ -64,7 +65,7 @@ pub(super) fn RenderedBody(text: Refetchable<RenderedText>, mount_point: MountPo
     Effect::new(move |before: Option<bool>| {
         let (Some(container), seq) = (container.get(), shown.with(|(_, seq)| *seq)) else { return false };
         let within = ShownTexts { seq, old: None };
-        let handle_event = move |event: TextEvent| _ = event.apply_to_margin(&margin, within);
+        let handle_event = move |event: TextEvent| _ = margin.apply_event(event, within);
         // Waits until the new text is in the page.
         request_animation_frame(move || {
             mount_point.showing(within).mount(|on_event| editor::mount_reader(&container, "{}", on_event), handle_event);

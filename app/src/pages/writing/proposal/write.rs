@@ -3,6 +3,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use model::bridge::events::TextEvent;
 use model::proposal::ProposalPage;
 use model::proposal::mode::EditorMode;
 use model::revision::ComparisonSide;
@@ -13,7 +14,7 @@ use super::author_notice::AuthorNotice;
 use super::context::ProposalPageContext;
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
-use crate::components::{MountPoint, TextEvent, ThreadedText};
+use crate::components::{MountPoint, ThreadedText};
 use crate::editor;
 
 #[component]
@@ -94,7 +95,7 @@ fn NoOfflineCopyNotice() -> impl IntoView {
 fn editor_event_handler() -> impl Fn(TextEvent) + 'static {
     let ctx = expect_context::<ProposalPageContext>();
     move |event| {
-        let Some(event) = event.apply_to_margin(&ctx.margin, ShownTexts::default()) else { return };
+        let Some(event) = ctx.margin.apply_event(event, ShownTexts::default()) else { return };
         if let Some(saving) = event.save_state() {
             ctx.save_state.set(Some(saving));
         }

@@ -87,6 +87,7 @@ impl From<i32> for NamedDesign {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Imported {
     /// 12 for D-12.
     pub number: i32,
@@ -94,6 +95,7 @@ pub struct Imported {
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Updated {
     /// The proposal's number, or null if the accepted text has all of the changes.
     pub proposal: Option<i32>,

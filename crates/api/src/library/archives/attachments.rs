@@ -25,7 +25,7 @@ operations! {
         /// The file in base64. At most 5 MB.
         #[schema(example = "JVBERi0xLjQK")]
         content: String,
-    } -> (), rpc: "/rpc/archives/attach", continue_as: true, limit: File, rest: {
+    } -> (), rpc: "/rpc/archives/attach", typescript: true, continue_as: true, limit: File, rest: {
         route: Post("/teams/{slug}/archive/attachments"), id: "attach_file", tag: "archives",
         summary: "Store a PDF or a picture that a text links to, so that the link works and exports have it. Needs the `admin` scope.",
         conflicts: Some("`no-room`: the team has used up its storage; `restricted-copy`: a restricted design has this file; `archived`"),
@@ -46,6 +46,7 @@ operations! {
 
 /// A file of an archive that a text links to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LinkedFile {
     pub address: String,
     pub path: String,

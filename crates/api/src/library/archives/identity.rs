@@ -75,7 +75,7 @@ operations! {
         /// The paths of files that become no design unless somebody asks.
         #[serde(default)]
         skipped: Vec<String>,
-    } -> (), rpc: "/rpc/archives/remember", continue_as: true, limit: File, rest: {
+    } -> (), rpc: "/rpc/archives/remember", typescript: true, continue_as: true, limit: File, rest: {
         route: Post("/teams/{slug}/archive/choices"), id: "remember_choices", tag: "archives",
         summary: "Remember a folder with designs, and files to leave out.",
     };

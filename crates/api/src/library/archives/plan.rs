@@ -8,6 +8,7 @@ use crate::rest::ToSchema;
 
 /// The state in which a design arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ImportState {
     Proposed,
@@ -21,6 +22,7 @@ pub enum ImportState {
 
 /// Somebody who wrote a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Author {
     pub name: String,
     /// Only an address matches an author to an account.
@@ -29,6 +31,7 @@ pub struct Author {
 }
 
 #[derive(Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TextFile {
     pub path: String,
     pub text: String,
@@ -36,6 +39,7 @@ pub struct TextFile {
 
 /// What a text or a side file says about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Facts {
     /// SHA-256 of the text as Quorum would store it, in hex.
     pub text_hash: String,
@@ -76,6 +80,7 @@ pub struct Facts {
 
 /// A file in an archive.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields = nullable))]
 #[serde(default)]
 pub struct Entry {
     pub path: String,
@@ -87,6 +92,7 @@ pub struct Entry {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Plan {
     pub may_accept: bool,
     /// A design comes before those that it supersedes.
@@ -94,6 +100,7 @@ pub struct Plan {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Action {
     /// It becomes a design.
@@ -108,6 +115,7 @@ pub enum Action {
 
 /// What an import does with a file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Row {
     pub path: String,
     pub action: Action,
@@ -151,6 +159,7 @@ pub struct Row {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PictureFile {
     pub path: String,
     pub hash: String,

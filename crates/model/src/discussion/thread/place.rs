@@ -66,6 +66,7 @@ impl OtherChanges {
 
 /// Some blocks of the two texts of a comparison, as UTF-16 ranges.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Blocks {
     pub old: Vec<(u32, u32)>,
     pub new: Vec<(u32, u32)>,

@@ -9,6 +9,7 @@ use crate::suggestion::SuggestionState;
 
 /// What a reply says of a point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
     /// An author has dealt with it.

@@ -8,6 +8,7 @@ use crate::account::Person;
 use crate::ids::CommentId;
 
 #[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub(super) struct WireComment {
     id: CommentId,
@@ -18,8 +19,10 @@ pub(super) struct WireComment {
     html: String,
     body: String,
     #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     at: OffsetDateTime,
     #[serde(with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     edited: Option<OffsetDateTime>,
     mine: bool,
     #[serde(default)]

@@ -29,6 +29,7 @@ const ORDER: [RequirementName; 11] = [
 
 /// One thing that is left before the merge. An approval that would meet several requirements is one thing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Need {
     pub requirement: RequirementName,
     /// "Approval by @security".

@@ -11,6 +11,7 @@ const MAX_SECTIONS: usize = 3;
 
 /// A change in a comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TextChange {
     pub number: u32,
     /// The heading of its section.

@@ -1,9 +1,14 @@
 //! The editor's mode: reading, writing or suggesting.
 
+use serde::Serialize;
+
 use crate::ids::AccountId;
 use crate::proposal::ProposalPage;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What typing does: nothing, edit the shared text, or suggest an edit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
 pub enum EditorMode {
     /// Typing is disabled.
     Reading,

@@ -1,7 +1,7 @@
 //! The change of a Mermaid diagram, as one drawing and as a list in words.
 
 use mermaid::compare::{Fate, Union, changes};
-use serde_json::{Value, json};
+use model::bridge::diagrams::{ShownChange, Sign, SignedLine, SignedPart};
 
 use super::drawing::Drawing;
 use super::part::PlacedPart;
@@ -22,7 +22,7 @@ pub struct DiagramChange<'d> {
 pub struct Sides<'d> {
     pub old: Option<&'d PlacedPart>,
     new: Option<&'d PlacedPart>,
-    sign: Option<char>,
+    sign: Option<Sign>,
 }
 
 /// One entry of the list.
@@ -52,24 +52,22 @@ impl<'d> DiagramChange<'d> {
         Some(Self { drawn: union.fates.into_iter().map(sides).collect(), source: union.source, lines })
     }
 
-    /// Returns `Change` of `app/editor/src/reader/blocks/diagrams/change.ts`.
-    pub fn to_json(&self, old_units: &Utf16Offsets<'_>, new_units: &Utf16Offsets<'_>) -> Value {
-        let part = |Sides { old, new, sign }: &Sides<'_>| {
-            let mut json = new.map(|part| part.to_json(new_units)).or_else(|| old.map(|part| part.to_json(old_units)))?;
-            json["sign"] = json!(sign);
-            Some(json)
-        };
-        let lines: Value = self.lines.iter().map(|line| json!({ "sign": line.sides.sign, "html": line.html })).collect();
-        json!({ "source": self.source, "parts": self.drawn.iter().filter_map(part).collect::<Value>(), "lines": lines })
+    pub fn shown(&self, old_units: &Utf16Offsets<'_>, new_units: &Utf16Offsets<'_>) -> ShownChange<'_> {
+        let parts = self.drawn.iter().filter_map(|&Sides { old, new, sign }| {
+            let part = new.map(|part| part.shown(new_units)).or_else(|| old.map(|part| part.shown(old_units)))?;
+            Some(SignedPart { part, sign })
+        });
+        let lines = self.lines.iter().filter_map(|line| Some(SignedLine { sign: line.sides.sign?, html: &line.html }));
+        ShownChange { source: &self.source, parts: parts.collect(), lines: lines.collect() }
     }
 }
 
-fn sign(fate: Fate<'_>) -> Option<char> {
+fn sign(fate: Fate<'_>) -> Option<Sign> {
     match fate {
         Fate::Same(..) => None,
-        Fate::Changed(..) => Some('~'),
-        Fate::Removed(_) => Some('−'),
-        Fate::Added(_) => Some('+'),
+        Fate::Changed(..) => Some(Sign::Changed),
+        Fate::Removed(_) => Some(Sign::Removed),
+        Fate::Added(_) => Some(Sign::Added),
     }
 }
 

@@ -1,9 +1,10 @@
-//! A box, arrow or message as a page needs it: `Part` in `app/editor/src/reader/text/parts.ts`.
+//! A box, arrow or message as a page needs it.
 
 use std::ops::Range;
 
+use model::bridge::diagrams::ShownPart;
 use model::invisible::spell_out;
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use crate::html::escape;
 use crate::utf16::Utf16Offsets;
@@ -22,10 +23,10 @@ pub struct PlacedPart {
 }
 
 impl PlacedPart {
-    pub fn to_json(&self, units: &Utf16Offsets<'_>) -> Value {
-        let [span, reach] = [&self.span, &self.reach].map(|bytes| [units.at(bytes.start), units.at(bytes.end)]);
+    pub fn shown(&self, units: &Utf16Offsets<'_>) -> ShownPart<'_> {
+        let [span, reach] = [&self.span, &self.reach].map(|bytes| (units.at(bytes.start), units.at(bytes.end)));
         let Self { name, key: (id, target), label, group, .. } = self;
-        json!({ "name": spell_out(name), "id": id, "target": target, "label": label, "group": group, "span": span, "reach": reach })
+        ShownPart { name: spell_out(name), id, target: target.as_deref(), label, group: *group, span, reach }
     }
 }
 
@@ -36,11 +37,12 @@ pub fn reach(text: &str, span: &Range<usize>) -> Range<usize> {
 
 /// Returns ` data-parts="…"`, or nothing if there are no parts.
 pub fn parts_attribute(parts: &[PlacedPart], units: &Utf16Offsets<'_>) -> String {
-    if parts.is_empty() { String::new() } else { json_attribute("data-parts", &parts.iter().map(|part| part.to_json(units)).collect()) }
+    let shown: Vec<_> = parts.iter().map(|part| part.shown(units)).collect();
+    if shown.is_empty() { String::new() } else { json_attribute("data-parts", &shown) }
 }
 
-pub fn json_attribute(name: &str, value: &Value) -> String {
+pub fn json_attribute(name: &str, value: &impl Serialize) -> String {
     let mut out = format!(" {name}=\"");
-    escape::attribute(&mut out, &value.to_string());
+    escape::attribute(&mut out, &serde_json::to_string(value).unwrap_or_default());
     out + "\""
 }

@@ -1,34 +1,26 @@
 /** Asks the author about a sequence diagram, and writes the block that the server makes of the answers. */
 import type { EditorView } from "@codemirror/view";
 
+import type { SequenceAnalysis, SequenceChoice } from "../../../base/contract/generated.ts";
 import { RpcError, rpc } from "../../../base/net/rpc.ts";
 import { announce } from "../../../base/dom/toast.ts";
 import { textField, tickList } from "../../controls/form/fields.ts";
 import { showForm } from "../../controls/form/form.ts";
 import { findAgain, type Sequence, sequences } from "./diagrams.ts";
 
-/** Part of `SequenceAnalysis` in `crates/model/src/library/architecture_edit.rs`. */
-interface Conversion {
-  title: string;
-  participants: { id: string; title: string; can_fail: boolean; is_in_model: boolean }[];
-  left_out: string;
-  /** Null if the text has the flow already. */
-  block: string | null;
-}
-
 /** Opens the form at the button, and adds the model after the diagram as one edit. */
 export async function startModel(view: EditorView, proposal: string, diagram: Sequence, button: HTMLElement): Promise<void> {
-  const convert = (choice?: object): Promise<Conversion | string> =>
-    rpc<Conversion>("architectures/analyse_sequence", { proposal, text: "live", diagram: diagram.source, choice }).catch(describeFailure);
+  const convert = (choice?: SequenceChoice): Promise<SequenceAnalysis | string> =>
+    rpc("architectures/analyse_sequence", { proposal, text: "live", diagram: diagram.source, choice }).catch(describeFailure);
   const offer = await convert();
   if (typeof offer === "string") return announce(offer);
   if (!view.dom.isConnected) return;
   let chosen = offer;
   const check = async (values: FormData): Promise<string | null> => {
-    const separate = values.getAll("separate");
+    const separate = values.getAll("separate") as string[];
     if (separate.length === 0 && !offer.participants.some((one) => one.is_in_model && one.can_fail))
       return "Tick at least one participant.";
-    const answer = await convert({ flow: values.get("flow"), separate });
+    const answer = await convert({ flow: values.get("flow") as string, separate });
     if (typeof answer === "string") return answer;
     chosen = answer;
     return answer.block === null ? "The text already has this flow." : null;
@@ -37,7 +29,7 @@ export async function startModel(view: EditorView, proposal: string, diagram: Se
   if (await showForm(view, { title: "Start the model", fields: fields(offer), at, check })) write(view, diagram, chosen);
 }
 
-function fields({ title, participants }: Conversion): HTMLElement[] {
+function fields({ title, participants }: SequenceAnalysis): HTMLElement[] {
   const ticks = participants.map((one) => ({
     value: one.id,
     label: (one.title || one.id) + (one.is_in_model ? " (already in the model)" : ""),
@@ -48,7 +40,7 @@ function fields({ title, participants }: Conversion): HTMLElement[] {
   return [textField("flow", "Name of the flow", title), tickList("separate", "What can fail separately?", hint, ticks)];
 }
 
-function write(view: EditorView, diagram: Sequence, { block, left_out }: Conversion): void {
+function write(view: EditorView, diagram: Sequence, { block, left_out }: SequenceAnalysis): void {
   const now = findAgain(sequences(view.state), diagram);
   if (now) {
     const changes = { from: now.end, insert: `\n\n${block}` };

@@ -1,4 +1,5 @@
 /** The passage of a suggestion's form: its source within its blocks, its visible words, and the edit that gives it other words. */
+import type { AppError, Selection, ThreadTarget } from "../../../base/contract/generated.ts";
 import { RpcError, rpc } from "../../../base/net/rpc.ts";
 import type { PassageOrigin, Place } from "../../../base/contract/origin.ts";
 import { type Excerpt, retype, shownWords } from "./retype.ts";
@@ -15,13 +16,13 @@ interface Passage extends Excerpt {
 
 /** Takes the page's `Selection` as JSON. Returns a JSON pair of the visible words and the `Passage`, or rejects with an `AppError` as JSON. */
 export async function openPassage(proposal: string, selection: string, origin: PassageOrigin | undefined): Promise<string> {
-  const { place, quote } = JSON.parse(selection) as { place: Place; quote: string };
+  const { place, quote } = JSON.parse(selection) as Selection & { place: Place };
   const around = origin?.surroundings(place) ?? null;
   const { from, to } = place.offsets ?? place.frozen ?? { from: 0, to: 0 };
   const fetchSide = (side: string | number, start: (length: number) => number): Promise<string> | string =>
     typeof side === "string" ? side : fetchSource(proposal, place, start(side), start(side) + side);
   const [source, before, after] = await Promise.all([
-    rpc<string>("suggestions/source", { proposal, place, quote }),
+    rpc("suggestions/source", { proposal, place, quote }),
     fetchSide(around?.before ?? "", (length) => from - length),
     fetchSide(around?.after ?? "", () => to),
   ]).catch((error: unknown) => Promise.reject(asPageError(error)));
@@ -42,14 +43,14 @@ export function rewordPassage(json: string, typed: string, origin: PassageOrigin
   return JSON.stringify([place, original, replacement]);
 }
 
-function placeAt({ offsets, frozen }: Place, from: number, to: number): Place {
+function placeAt({ offsets, frozen }: Place, from: number, to: number): Place & ThreadTarget {
   return offsets ? { offsets: { ...offsets, from, to } } : { frozen: { ...frozen!, from, to } };
 }
 
 async function fetchSource(proposal: string, place: Place, from: number, to: number): Promise<string> {
   const starts = Array.from({ length: Math.ceil((to - from) / MAX_QUOTE) }, (_, index) => from + index * MAX_QUOTE);
   const pieces = starts.map((start) =>
-    rpc<string>("suggestions/source", { proposal, place: placeAt(place, start, Math.min(to, start + MAX_QUOTE)), quote: "" }).catch(
+    rpc("suggestions/source", { proposal, place: placeAt(place, start, Math.min(to, start + MAX_QUOTE)), quote: "" }).catch(
       // Somebody has deleted all of this piece.
       (error: unknown) => (error instanceof RpcError && error.answer?.code === "passage-changed" ? "" : Promise.reject(error)),
     ),
@@ -60,5 +61,5 @@ async function fetchSource(proposal: string, place: Place, from: number, to: num
 function asPageError(error: unknown): string {
   const { failure, answer } = error as RpcError;
   const message = answer?.message ?? "Quorum could not be reached. Check your connection and try again.";
-  return JSON.stringify(failure === "signed-out" ? "signed_out" : { connection: message });
+  return JSON.stringify((failure === "signed-out" ? "signed_out" : { connection: message }) satisfies AppError);
 }

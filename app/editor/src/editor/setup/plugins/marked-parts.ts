@@ -31,7 +31,7 @@ export async function markParts(
 }
 
 async function load(proposal: string, image: Element, block: string): Promise<Overlay | null> {
-  const listed = await rpc<{ parts: string }>("architectures/diagram_parts", { proposal, block });
+  const listed = await rpc("architectures/diagram_parts", { proposal, block });
   const drawn = await draw(block.split("\n").slice(1, -1).join("\n"), isDark(), {});
   if ("error" in drawn) return null;
   const parts = matchParts(JSON.parse(listed.parts) as Part[], drawn.shapes);

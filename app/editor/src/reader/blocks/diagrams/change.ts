@@ -1,7 +1,8 @@
 /** Shows a changed diagram as one drawing, once Mermaid has confirmed the server's reading of both versions. */
+import type { ShownChange } from "../../../base/contract/generated.ts";
 import { loadImage } from "../../../embeds/diagrams/diagram-element.ts";
 import { draw, type Drawn } from "../../../embeds/diagrams/mermaid.ts";
-import { keysOf, type Sign } from "../../../embeds/diagrams/shapes.ts";
+import { keysOf } from "../../../embeds/diagrams/shapes.ts";
 import { whenNear } from "../../../embeds/diagrams/when-near.ts";
 import { isDark } from "../../../base/dom/color-scheme.ts";
 import { createButton, createEl, setAttrs } from "../../../base/dom/dom.ts";
@@ -12,18 +13,9 @@ import { type DrawnPart, matchParts } from "./match.ts";
 import { type DiagramActions, Pointing, SIGN_WORDS } from "./pointing.ts";
 import { drawInPlace, type ShownDiagram } from "./single.ts";
 
-/** As `crates/render/src/drawings/diagrams/change.rs` writes it. */
-interface Change {
-  /** The new source with the removed parts put back. */
-  source: string;
-  parts: Part[];
-  /** The server has sanitised the HTML. */
-  lines: { sign: Sign; html: string }[];
-}
-
 /** `both` holds the two sources, and the source with its words marked follows. Unless all checks pass, those are drawn and stay. */
 export function drawChange(both: HTMLElement, actions: DiagramActions): ShownDiagram {
-  const change = JSON.parse(both.dataset["change"]!) as Change;
+  const change = JSON.parse(both.dataset["change"]!) as ShownChange;
   const [sources, marked] = [[...both.querySelectorAll("pre")], both.nextElementSibling as HTMLElement];
   const [now, before] = [createEl("div", "diagram"), createEl("div", "diagram")];
   const frame = frameChange(now, before, change, sourceButton(marked, actions));
@@ -75,7 +67,7 @@ async function check(source: string, listed: Part[]): Promise<{ drawn: Drawn; pa
 }
 
 /** Both drawings lie in one cell, so that switching keeps the height. */
-function frameChange(now: HTMLElement, before: HTMLElement, { lines }: Change, source: HTMLElement): HTMLElement {
+function frameChange(now: HTMLElement, before: HTMLElement, { lines }: ShownChange, source: HTMLElement): HTMLElement {
   const [views, choice, foot, list] = [
     createEl("div", "diagram-views"),
     createEl("span", "segments small"),

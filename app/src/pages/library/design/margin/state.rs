@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use api::why::GetPassageHistory;
 use leptos::prelude::*;
+use model::bridge::events::TextEvent;
 use model::design::DesignPage;
 use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
@@ -11,7 +12,7 @@ use model::selection::RawSelection;
 use model::why::{ExplainedText, PassageMark};
 use uuid::Uuid;
 
-use crate::components::{LoadedHistory, Refetchable, TextEvent, loaded_history, loaded_marks};
+use crate::components::{LoadedHistory, Refetchable, loaded_history, loaded_marks};
 use crate::pages::library::design::propose_dialog::Proposing;
 
 #[derive(Clone, Copy)]

@@ -1,20 +1,10 @@
 //! A meeting's agenda: the open points that everyone can see, blocking ones first.
 
-use model::ids::ThreadId;
+use model::bridge::meeting::AgendaPoint;
 use model::sentence::say_stored_date;
 use model::thread::{Kind, Outcome, Thread};
-use serde::Serialize;
 
 use crate::components::first_words;
-
-#[derive(Clone, PartialEq, Serialize)]
-pub(super) struct AgendaPoint {
-    id: ThreadId,
-    words: String,
-    about: String,
-    blocking: bool,
-    outcome: Option<Outcome>,
-}
 
 /// Otherwise the points keep the order of `threads`, which is the same for everyone.
 pub(super) fn agenda(threads: &[Thread]) -> Vec<AgendaPoint> {
