@@ -40,16 +40,16 @@ test("a module's own error is not hidden", async () => {
 
 /** The files whose other imports fail in a way of their own. */
 const OWN_HANDLING = {
-  "archive/": "the import page shows the error",
-  "bridge/deferred-meeting.ts": "is given one of the two functions",
-  "document/editor-place.ts": "a late jump would move the page unasked",
-  "frame.ts: passkeys|download": "the Rust page shows the error",
-  "highlight/grammars.ts": "is called inside `whenLoaded`",
-  "palette/open.ts": "the dialog shows the error",
-  "reader/lazy-enlarge.ts": "the pointer's next move tries again",
-  "shortcuts/listen.ts": "the next key tries again",
-  "editor.ts: comments/writer": "a comment that cannot be written fails, and can be tried again",
-  "bridge/text-code.ts": "the frame tries again when a text needs the code",
+  "features/import/": "the import page shows the error",
+  "entries/bridge/deferred-meeting.ts": "is given one of the two functions",
+  "editor/setup/editor-place.ts": "a late jump would move the page unasked",
+  "entries/frame.ts: passkeys|download": "the Rust page shows the error",
+  "markdown/highlight/grammars.ts": "is called inside `whenLoaded`",
+  "features/palette/open.ts": "the dialog shows the error",
+  "reader/pictures/lazy-enlarge.ts": "the pointer's next move tries again",
+  "features/shortcuts/listen.ts": "the next key tries again",
+  "editor/editor.ts: plain-fields/writer": "a comment that cannot be written fails, and can be tried again",
+  "features/page/text-code.ts": "the frame tries again when a text needs the code",
 };
 
 test("every dynamic import is prepared to fail", () => {
