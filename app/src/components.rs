@@ -49,7 +49,6 @@ pub use picker::{
     ChosenRows, FIELD_HINT, InvitationControls, MadeLink, Picker, PickerField, chosen_row, person_row, remove_button, saved_role,
 };
 pub use reviews::guest_list::{GuestList, guest_row};
-pub use reviews::pending_replies::PendingReplies;
 pub use reviews::review_actions::ReviewActions;
 pub use reviews::review_list::{ReviewList, carried_suffix};
 pub use reviews::reviewer_list::ReviewerList;

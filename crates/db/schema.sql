@@ -1,4 +1,4 @@
--- The schema after migrations/0087_last_contributions.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0088_answers_and_turns.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -757,6 +757,17 @@ begin
 end
 $$;
 
+CREATE FUNCTION number_thread() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    new.number := 1 + coalesce((
+        select max(number) from threads where design = new.design and coalesce(proposal, origin) = coalesce(new.proposal, new.origin)
+    ), 0);
+    return new;
+end
+$$;
+
 CREATE FUNCTION opener_returned() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -1099,6 +1110,7 @@ CREATE TABLE drafts (
     outcome text,
     surroundings jsonb,
     is_shared boolean DEFAULT false NOT NULL,
+    changes jsonb,
     CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
     CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
     CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
@@ -1687,6 +1699,7 @@ CREATE TABLE comments (
     edited_at timestamp with time zone,
     outcome text,
     via text DEFAULT current_via(),
+    changes jsonb,
     CONSTRAINT comments_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
     CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'follow_up'::text, 'parked'::text])))
 );
@@ -1740,6 +1753,7 @@ CREATE TABLE decisions (
     via text DEFAULT current_via(),
     imported jsonb,
     erased_names text[] DEFAULT '{}'::text[] NOT NULL,
+    awaited uuid[],
     CONSTRAINT decisions_summary_check CHECK (((length(summary) >= 1) AND (length(summary) <= 2000)))
 );
 
@@ -2067,6 +2081,7 @@ CREATE TABLE threads (
     follow_up text,
     via text DEFAULT current_via(),
     surroundings jsonb,
+    number integer,
     CONSTRAINT threads_follow_up_check CHECK (((length(follow_up) >= 1) AND (length(follow_up) <= 500))),
     CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text])))
 );
@@ -3368,6 +3383,8 @@ CREATE TRIGGER teams_slug AFTER INSERT OR UPDATE OF slug ON teams FOR EACH ROW E
 CREATE TRIGGER threads_events AFTER UPDATE OF resolved_at ON threads FOR EACH ROW WHEN (((old.resolved_at IS NULL) <> (new.resolved_at IS NULL))) EXECUTE FUNCTION discussion_event();
 
 CREATE TRIGGER threads_kind_events AFTER UPDATE OF kind ON threads FOR EACH ROW WHEN ((old.kind <> new.kind)) EXECUTE FUNCTION kind_event();
+
+CREATE TRIGGER threads_number BEFORE INSERT ON threads FOR EACH ROW WHEN ((new.number IS NULL)) EXECUTE FUNCTION number_thread();
 
 CREATE TRIGGER threads_ranking AFTER DELETE ON threads FOR EACH ROW EXECUTE FUNCTION queue_remark();
 

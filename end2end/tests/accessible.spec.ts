@@ -166,7 +166,7 @@ const POPOVERS: PageCase[] = [
     await chooseText(page, 'Compare with…')
     await expect(page.getByRole('group', { name: 'Compare with' })).toBeVisible()
   }, showChecks, showVerdict],
-  [`${D}/9/proposals/1`, async (page) => { await compose(page, 'We add a second processor') }],
+  [`${D}/9/proposals/1`, async (page) => { await compose(page, 'We switch when a fifth') }],
 ]
 
 /** Together these pages have most of the colours and controls. */

@@ -94,11 +94,10 @@ test('a long outline shows two levels and the reader’s share, and a thread unf
   await expect(rows.filter({ hasText: 'Detail' })).toContainText(['Detail 2a', 'Detail 2b'])
   const [folds, details] = [page.locator('.same > summary').filter({ visible: true }), page.locator('.diff h4').filter({ visible: true })]
   await expect(details).toHaveText(['Detail 2b', 'Detail 20a'])
-  await expect(folds).toHaveText([/^6 unchanged/, /^58 unchanged sections: Topic 3, /, '1 unchanged section: Detail 20a', /^34 unchanged/])
+  await expect(folds).toHaveText([/^6 unchanged/, /^58 unchanged sections: Topic 3, /, /^34 unchanged/])
   await folds.last().click()
   await expect(details).toHaveCount(23)
-  await folds.last().click()
-  await expect(details).toHaveText(['Detail 2b'])
+  await expect(folds).toHaveCount(2)
 })
 
 test('a comment’s buttons cover none of its words', { tag: '@prove' }, async ({ team }) => {
@@ -108,6 +107,7 @@ test('a comment’s buttons cover none of its words', { tag: '@prove' }, async (
   for (const page of [ann, rita]) {
     await page.setViewportSize({ width: 1440, height: 900 })
     for (const layout of ['List', 'Margin']) {
+      await page.locator('.rail-filter').click()
       await button(page, layout).click()
       await (await openCard(page, 'I do not see')).locator('li.comment').hover()
       await expect.poll(() => coveredWords(page), layout).toEqual([])

@@ -108,7 +108,7 @@ async function sortPoints(page: Page): Promise<void> {
     await expect(field).toBeFocused()
     await page.keyboard.type(words)
   }
-  await expect(dialog).toContainText('Approved by Fay (via command line). Tomas was asked and has not answered.')
+  await expect(dialog).toContainText(/Approved by Fay \(via command line\)\.\s*Tomas was asked and has not answered\./)
   await expect(dialog.getByRole('listitem').filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(['shorter'])
   await typeAndSubmit(dialog.getByLabel('What was decided, and why?'), SUMMARY)
   await page.keyboard.press('Control+Enter')
@@ -137,7 +137,7 @@ async function mergeAmidChanges(
   const blocking = await start('blocking', 'Who restores a backup?')
   await button(point('restores a backup'), 'Risk').click()
   await point('restores a backup').getByLabel('The risk, in your words').fill('No restore was tried')
-  await expect(button(dialog, 'Merge')).toBeDisabled()
+  await expect(button(dialog, 'Merge without Tomas')).toBeDisabled()
   await page.keyboard.press('Control+Enter')
   await expect(dialog.getByRole('region', { name: 'Things left' })).toBeFocused()
   await asColleague('resolve', { thread: blocking, resolved: true })
@@ -153,7 +153,7 @@ async function mergeAmidChanges(
     await asColleague('conclude', { thread, outcome, body: 'Rarely.' })
     await expect(button(point('old apps'), choice)).toHaveAttribute('aria-pressed', 'true')
   }
-  await expect(button(dialog, 'Merge')).toBeEnabled()
+  await expect(button(dialog, 'Merge without Tomas')).toBeEnabled()
   await page.keyboard.press('Control+Enter')
 }
 

@@ -89,7 +89,7 @@ test('the guide leads from the printed link to a merged review and a "Why?"', { 
   expect(served.match(/aria-label="What changed here"/g), 'the cards come with their diffs').toHaveLength(3)
   await audit(page)
   await visitor.checkPoints()
-  await expect(page.getByRole('status').filter({ hasText: 'Done: Check your three answered points. Next: Approve.' })).toHaveCount(1)
+  await expect(page.getByRole('status').filter({ hasText: 'Done: Check your three answered comments. Next: Approve.' })).toHaveCount(1)
   await visitor.approveAndMerge()
   await visitor.openWhy()
   expect(visitor.gestures).toBeLessThanOrEqual(MAX_GESTURES)

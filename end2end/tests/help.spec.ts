@@ -3,7 +3,7 @@ import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
 test('Help opens from the menu, the palette and the shortcuts, and its links land on their headings', async ({ team }) => {
-  const { page } = await team.signInAs('Ann')
+  const { page, email } = await team.signInAs('Ann')
   const heading = page.getByRole('heading', { level: 1 })
   const outline = page.getByRole('navigation', { name: 'Outline' })
 
@@ -11,6 +11,9 @@ test('Help opens from the menu, the palette and the shortcuts, and its links lan
     await page.goto('/')
     await hydrated(page)
     await page.getByRole('button', { name: /^Account:/ }).click()
+    const bo = team.restClient(team.addMember('Bo'))
+    await bo.send((await bo.createDesign('Ledger', '# Ledger\n\nNews leaves the menu open.\n')).proposal, email)
+    await expect(page).toHaveTitle(/\(1\)/)
     await page.getByRole('link', { name: 'Help', exact: true }).click()
     await expect(heading).toHaveText('Using Quorum')
     await outline.getByRole('link', { name: 'Merge', exact: true }).click()

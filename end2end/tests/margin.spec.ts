@@ -109,7 +109,7 @@ test('the filter and a row on Home each lead to the thread that concerns a perso
   await filterThreads(ben.page, 'Yours')
   await expect(ben.page.locator('.thread')).toHaveCount(1)
   await expect(card(ben.page, 'Mine, says Ben.')).toBeVisible()
-  await expect(ben.page.locator('.rail-filter')).toHaveText('1 point for you')
+  await expect(ben.page.locator('.rail-filter')).toHaveText('1 comment for you')
 
   await ann.page.goto('/')
   await hydrated(ann.page)

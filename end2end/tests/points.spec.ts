@@ -5,12 +5,12 @@ import { pick } from '../fixtures/picker.ts'
 import { button, card, cards, comment, compose, confirmed, openCard, UNCONFIRMED } from '../fixtures/points.ts'
 import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, open, openReview } from '../fixtures/review.ts'
+import { LEDGER, LONG_PARAGRAPH, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
 import { callAs } from '../fixtures/rpc.ts'
 
 test('a point goes back and forth over a slow and failing network, and "Not yet" reopens it with the review', async ({ team }) => {
-  const { ann, rita } = await openReview(team)
+  const { ann, rita } = await openReview(team, `${LEDGER}\n${LONG_PARAGRAPH}`)
   const [point, failed] = [card(rita, 'Why twice?'), rita.locator('.failed-act')]
   const tick = rita.getByRole('checkbox', { name: 'Viewed: Storage' })
   const reply = async (words: string): Promise<void> => {
@@ -79,7 +79,7 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
   })
 
   await open(ann, team, 'read')
-  await button(card(ann, 'Why twice?'), 'More about this point').click()
+  await button(card(ann, 'Why twice?'), 'More about this comment').click()
   await button(card(ann, 'Why twice?'), 'Resolve').click()
   await expect(point).toContainText('Resolved by Ann, text unchanged')
 
@@ -161,17 +161,17 @@ test('a blocking point leaves the next comment plain, and approving warns of it 
   await expect(kinds.getByRole('button', { pressed: true })).toHaveCount(0)
   await button(next, 'Cancel').click()
 
-  await expect(await openChecks(rita)).toContainText('Your blocking point')
+  await expect(await openChecks(rita)).toContainText('Your blocking comment')
   const form = await openVerdict(rita)
   await form.getByRole('radio', { name: /^Approve/ }).check()
-  const resolve = form.getByRole('checkbox', { name: 'Resolve my open point' })
-  const warning = form.getByText('A blocking point of yours stays open after this approval.')
+  const resolve = form.getByRole('checkbox', { name: 'Resolve my open comment' })
+  const warning = form.getByText('A blocking comment of yours stays open after this approval.')
   await resolve.uncheck()
   await expect(warning).toBeVisible()
   await expect(button(form, 'Approve')).toBeVisible()
   await resolve.check()
   await expect(warning).toHaveCount(0)
-  await button(form, 'Approve and resolve my point').click()
+  await button(form, 'Approve and resolve my comment').click()
   await expect(rita.getByText('You approved revision 1.', { exact: true })).toBeVisible()
   await expect(cards(rita)).toHaveCount(0)
   await expect(await openChecks(rita)).toContainText('Nothing left to do')
@@ -201,7 +201,7 @@ test('after deletions a thread keeps its spot, adding a reviewer sends nothing, 
   await expect(checks.getByRole('region', { name: 'Reviewers', exact: true })).toContainText('Sam')
 
   const dialog = await openSendDialog(ann)
-  for (const words of [/Changed: Ledger(,| and) Storage/, 'Rita’s point has no answer', 'Storage is empty'])
+  for (const words of [/Changed: Ledger(,| and) Storage/, 'Rita’s comment has no answer', 'Storage is empty'])
     await expect(dialog).toContainText(words)
   await expect(dialog.locator('.send-warnings'), 'the template’s section can still go').toContainText(/Rollout\s*Remove it/)
   await audit(ann)
@@ -234,7 +234,7 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
   const passage = await boxOf(rita, 'once')
   expect(passage.y + passage.height).toBeLessThan((await sheet.boundingBox())!.y)
   await button(shown, 'Satisfied').click()
-  await expect(shown).toHaveText([/Which one\?.*Changed elsewhere: Ledger/s])
+  await expect(shown).toHaveText([/Which one\?.*This passage is unchanged, and Ann.* named no other change/s])
   await button(sheet, 'All listed comments').click()
   await expect(shown).toHaveText([/Why twice\?\s+Satisfied/, /Which one/])
 })

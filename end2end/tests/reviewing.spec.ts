@@ -2,6 +2,7 @@
 import { expect, test } from '../fixtures/quorum.ts'
 import { button, card, confirmed } from '../fixtures/points.ts'
 import { chooseText, hydrated, selectPassage } from '../fixtures/proposal.ts'
+import { LONG_PARAGRAPH } from '../fixtures/review.ts'
 import type { Page } from '@playwright/test'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Costs\n\nA disk a year.\n'
@@ -9,7 +10,7 @@ const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne t
 test('a section stays marked as viewed until it changes', async ({ team }) => {
   const rita = await team.signInAs('Rita', 'commenter')
   const api = team.restClient(team.addMember('Ann'))
-  const { proposal } = await api.createDesign('Ledger', TEXT)
+  const { proposal } = await api.createDesign('Ledger', `${TEXT}\n${LONG_PARAGRAPH}`)
   await api.send(proposal, rita.email)
   const at = `/teams/${team.slug}/designs/1/proposals/1`
   await rita.page.goto(at)

@@ -19,10 +19,10 @@ test('comments, changes and "Saved" are announced, and each is reached from its 
 
   await test.step('a change is read in its passage, which leads to its point and back', async () => {
     await reader.reads(/^heading: Goals/, /^deletion: 24 hours/, /^insertion: three days/, /^link: Comment on “/)
-    await reader.activate(/^link: Blocking point on “/)
+    await reader.activate(/^link: Blocking comment on “/)
     await reader.isAt(/^article: Blocking by Nora New/)
     await page.keyboard.press('Escape')
-    await reader.isAt(/^link: Blocking point on “/)
+    await reader.isAt(/^link: Blocking comment on “/)
   })
 
   await test.step('a new comment is announced', async () => {
@@ -40,7 +40,7 @@ test('comments, changes and "Saved" are announced, and each is reached from its 
   })
 
   await test.step('checking a point leads to the next', async () => {
-    for (const [index, said] of [/^2 to check/, /^1 to check/, /^Done: Check your three answered points/].entries()) {
+    for (const [index, said] of [/^2 to check/, /^1 to check/, /^Done: Check your three answered comments/].entries()) {
       await reader.activate(/^button: Satisfied/)
       await reader.hears(said)
       await expect(page.locator('.point-line')).toHaveCount(index + 1)

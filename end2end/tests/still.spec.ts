@@ -125,7 +125,7 @@ test('a second round opens at its first point, and a key settles only a passage 
   await open(author.page, team, '')
   await authors.screen.expectPassage(passages[0]!)
   await authors.wheel(2000)
-  await authors.click(button(author.page.locator('.review-bar'), 'Answer 4 points'), { moves: true })
+  await authors.click(button(author.page.locator('.review-bar'), 'Answer 4'), { moves: true })
   await authors.screen.expectPassage(passages[0]!)
   await author.page.close()
   // Its thread loses its own anchor, and so is listed first until the server has placed it.

@@ -26,6 +26,7 @@ We send one reminder.
 We start in spring.
 `
 const [LENGTH, REMINDER, OBJECTION] = ['Thirty is too long.', 'Who can ask for more?', 'Nothing says when we start.']
+const [TWO, OWNERS] = ['Why two?', 'Only owners may ask.']
 
 /** Somebody at their own browser. */
 class Member extends Hands {
@@ -53,6 +54,12 @@ class Member extends Hands {
     await this.click(bar(this.page).locator('.acts .primary', { hasText: name }), { moves: true })
   }
 
+  /** Opens the dialog by the quiet button, which stands there while a review is awaited. */
+  async mergeEarly(): Promise<void> {
+    await expect(bar(this.page).locator('.acts .primary')).toHaveCount(0)
+    await this.click(button(bar(this.page), 'Merge'), { moves: true })
+  }
+
   async replace(old: string, words: string): Promise<void> {
     await expect(editor(this.page)).toHaveAttribute('contenteditable', 'true')
     await this.select(old)
@@ -69,9 +76,15 @@ class Member extends Hands {
     await confirmed(this.page)
   }
 
-  async answer(point: string, answer: string): Promise<void> {
+  async openCard(point: string): Promise<Locator> {
     await this.wheelToElement(card(this.page, point))
     await this.click(card(this.page, point), { at: { x: 60, y: 4 }, moves: true })
+    return card(this.page, point)
+  }
+
+  async answer(point: string, answer: string, words = ''): Promise<void> {
+    const opened = await this.openCard(point)
+    if (words) await this.fill(opened.getByLabel('Your answer'), words)
     await this.use(button(card(this.page, point), answer))
     await confirmed(this.page)
   }
@@ -104,6 +117,7 @@ class Member extends Hands {
 }
 
 const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
+const byline = ({ page }: Member): Locator => page.locator('.notices .byline')
 
 async function join(team: TestTeam, link: string, name: string): Promise<Member> {
   const member = new Member((await team.visit()).page)
@@ -130,6 +144,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await ada.click(button(share(ada.page), 'Invite and ask'))
     const sam = await join(team, await copyInvitation(participant(ada.page, 'sam@')), 'Sam Second')
     await ada.press('Escape')
+    await expect(sam.page.getByRole('region', { name: 'Request' })).toContainText('Ada Admin asks you to take a look')
     await sam.click(bar(sam.page).getByRole('link', { name: 'Edit', exact: true }), { moves: true })
     await expect(editor(sam.page)).toContainText('We send one reminder.')
     await sam.clickAfter('one reminder')
@@ -162,6 +177,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
 
   await test.step('both reviewers request changes', async () => {
     await rita.comment('thirty days', LENGTH)
+    await rita.comment('two reminders', TWO)
     await rita.finish('Request changes')
     await gus.open('/')
     await expect(gus.page).toHaveTitle(/\(1\)/)
@@ -170,32 +186,54 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await gus.finish('Request changes', OBJECTION)
   })
 
-  await test.step('the authors share their answers, and Ada sends them all', async () => {
+  await test.step('a question waits for its reply, which is posted at once', async () => {
+    await expect(byline(ada)).toHaveText('By Ada and Sam · Rita and Gus requested changes')
+    await ada.takeStep('Answer 4')
+    await ada.answer(TWO, 'Discuss', 'Would one do?')
+    await expect(card(ada.page, TWO).locator('.point-line')).toContainText('Waiting for Rita Reviewer')
+    await expect(card(rita.page, TWO)).toContainText('Would one do?')
+    await rita.fill((await rita.openCard(TWO)).getByLabel('Your reply'), 'I think so.')
+    await rita.use(button(card(rita.page, TWO), 'Reply'))
+    await expect(card(ada.page, TWO)).toContainText('I think so.')
+    await ada.answer(TWO, 'Won’t do', 'People miss one.')
+  })
+
+  await test.step('each answer carries its own changes, and Ada sends them all', async () => {
     await expect(card(sam.page, OBJECTION)).toBeVisible()
     await sam.replace('thirty', 'twenty')
-    await expect(card(sam.page, LENGTH).locator('ins')).toHaveText('twenty')
+    await expect(card(sam.page, LENGTH).locator('.point-diff ins')).toHaveText('twenty')
     await sam.answer(LENGTH, 'Done')
     await expect(card(ada.page, LENGTH)).toContainText('Sam')
     await expect(card(rita.page, LENGTH)).not.toContainText('Sam')
-    await ada.replace('spring', 'April')
-    await ada.clickAfter('Support can extend it.')
-    await ada.press('Enter', { moves: true })
-    await ada.type('Only owners may ask.')
-    await saved(ada.page)
-    for (const point of [OBJECTION, REMINDER]) await ada.answer(point, 'Done')
+    await sam.replace('spring', 'April')
+    await expect(bar(ada.page).locator('.acts > *')).toHaveText(['Send revision 2', 'Answer 2'])
+
+    const reminder = await ada.openCard(REMINDER)
+    await ada.clickAfter('two reminders.')
+    await ada.type(` ${OWNERS}`)
+    await expect(reminder.getByRole('checkbox', { checked: true })).toHaveAccessibleName(OWNERS)
+    await ada.use(button(reminder, 'Done'))
+    const objection = await ada.openCard(OBJECTION)
+    await expect(objection).toContainText('Which changes answer this?')
+    await ada.use(objection.getByRole('checkbox', { name: /April/, checked: false }))
+    await ada.use(button(objection, 'Done'))
+    await confirmed(ada.page)
     await ada.takeStep('Send revision 2')
-    await expect(ada.dialog.getByRole('list', { name: 'Answers' }).getByRole('listitem')).toHaveCount(3)
+    await expect(ada.dialog.getByRole('list', { name: 'Answers' }).getByRole('listitem')).toHaveCount(4)
     await ada.send()
   })
 
-  await test.step('Gus sees the fix beside his passage, and Rita is not yet satisfied', async () => {
+  await test.step('the reviewers see exactly what was chosen, and Rita is not yet satisfied', async () => {
     await gus.open(design)
-    await expect(card(gus.page, REMINDER)).toContainText('Only owners may ask.')
+    await expect(card(gus.page, REMINDER).locator('ins')).toHaveText([OWNERS])
+    await expect(card(gus.page, OBJECTION).locator('del, ins')).toHaveText(['spring', 'April'])
     for (const point of [OBJECTION, REMINDER]) await gus.answer(point, 'Satisfied')
     await gus.finishList('Approve')
     await rita.open(design)
     await expect(card(rita.page, LENGTH)).toContainText(/Sam.*Done|Done.*Sam/s)
-    await expect(card(rita.page, LENGTH).locator('.nearby-changes')).toContainText('Only owners may ask.')
+    await expect(card(rita.page, LENGTH).locator('del, ins')).toHaveText(['thirty', 'twenty'])
+    await expect(card(rita.page, TWO).locator('del, ins')).toHaveCount(0)
+    await rita.answer(TWO, 'Satisfied')
     await rita.answer(LENGTH, 'Not yet')
     await rita.type('Two weeks are enough.')
     await rita.press('Control+Enter', { moves: true })
@@ -205,7 +243,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
   await test.step('the third round compares with the second', async () => {
     await expect(card(ada.page, LENGTH)).toContainText('Two weeks are enough.')
     await ada.replace('twenty', 'fourteen')
-    await expect(card(ada.page, LENGTH).locator('ins')).toHaveText('fourteen')
+    await expect(card(ada.page, LENGTH).locator('.point-diff ins')).toHaveText('fourteen')
     await ada.answer(LENGTH, 'Done')
     await sam.takeStep('Send revision 3')
     await expect(sam.dialog.getByRole('list', { name: 'Answers' })).toContainText('Ada Admin')
@@ -214,10 +252,14 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await expect(card(rita.page, LENGTH).locator('.point-diff :is(del, ins)')).toHaveText(['twenty', 'fourteen'])
     await rita.answer(LENGTH, 'Satisfied')
     await rita.finishList('Approve')
-    await ada.takeStep('Merge')
+    await expect(byline(ada)).toHaveText(/Approved by .*Rita.* · Waiting for Gus$/)
+    await expect(bar(ada.page).locator('.bar-status')).toContainText('In review')
+    await ada.mergeEarly()
     await expect(ada.dialog).toContainText('Approved by Rita Reviewer. Gus Guard approved an earlier revision.')
+    await expect(button(ada.dialog, 'Merge without Gus Guard')).toBeVisible()
     await gus.open(design)
     await gus.finishList('Approve')
+    await expect(bar(ada.page).locator('.bar-status')).toContainText('Ready')
   })
 
   await test.step('Ada merges while Sam writes, and his page follows his words', async () => {
@@ -254,19 +296,19 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await sam.merge()
   })
 
-  await test.step('after Ada’s amendment the summary still holds', async () => {
+  await test.step('after Ada’s amendment, which does not wait for Rita, the summary still holds', async () => {
     const api = team.restClient(admin.email)
     const proposal = await api.propose(1, 'Remind three times', 'People miss two.')
     await api.edit(proposal, 'two reminders', 'three reminders')
-    await team.restClient(guard.email).review(proposal, await api.send(proposal), 'approve', 'Nothing secret in it.')
+    await team.restClient(guard.email).review(proposal, await api.send(proposal, `rita@${team.slug}.example.org`), 'approve', 'Nothing secret in it.')
     await ada.open(`${design}/proposals/3`)
-    await ada.takeStep('Merge')
+    await ada.mergeEarly()
     await expect(ada.dialog.getByLabel('What changed, and why?')).toBeFocused()
     await expect(ada.dialog.getByLabel('What changed, and why?')).toHaveValue('People miss two.')
-    await ada.use(button(ada.dialog, 'Merge'))
+    await ada.use(button(ada.dialog, 'Merge without Rita Reviewer'))
     await expect(ada.dialog).toContainText('Choose Still holds or Rewrite.')
     await ada.use(button(ada.dialog, 'Still holds'))
-    await ada.merge()
+    await ada.merge('Merge without Rita Reviewer')
     await expect(decision(ada.page)).toContainText(/Sam Second.*A trial lasts ten days\..*People miss two\./s)
     await openRecord(ada.page)
   })
@@ -275,8 +317,12 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await servers.interrupt(quorum, 'SIGKILL')
     await quorum.start()
     await ada.page.reload()
-    for (const words of ['Nothing secret in it.', 'three reminders']) await expect(ada.page.getByRole('main')).toContainText(words)
+    for (const words of ['Nothing secret in it.', 'three reminders', 'Merged without Rita Reviewer’s review.'])
+      await expect(ada.page.getByRole('main')).toContainText(words)
     const vera = new Member((await team.signInAs('Vera', 'viewer')).page)
+    await vera.open(design)
+    await vera.use(vera.page.getByRole('button', { name: `Why? ${REMINDER}` }).last())
+    await expect(vera.page.getByRole('region', { name: 'Why?' })).toContainText(new RegExp(`Changed for a comment.*${REMINDER}`, 's'))
     await vera.open(`/teams/${team.slug}`)
     await expect(vera.page.getByRole('main')).toContainText('A trial lasts ten days.')
     await vera.page.keyboard.press('Control+k')

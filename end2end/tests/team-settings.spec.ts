@@ -7,7 +7,7 @@ import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 const row = (page: Page, label: string): Locator => page.locator('.setting').filter({ has: page.getByText(label, { exact: true }) })
 const saved = (page: Page, label: string): Promise<void> => expect(row(page, label).getByRole('status')).toHaveText('Saved')
 const OWNERS = 'Owners approve changes to their sections'
-const POINTS = 'No blocking point is open'
+const POINTS = 'No blocking comment is open'
 const BROWSER = 'Approvals come from a browser, not from a token'
 const OPEN = 'Everyone who can sign in can read this team'
 

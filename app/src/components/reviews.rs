@@ -1,7 +1,6 @@
 //! Reviews and reviewers of a proposal.
 
 pub mod guest_list;
-pub mod pending_replies;
 pub mod review_actions;
 pub mod review_list;
 pub mod reviewer_list;

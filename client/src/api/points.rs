@@ -44,6 +44,16 @@ impl Api {
         }
     }
 
+    /// Replies in a thread, unless the token's last reply there is the same. `changes` are quotes of the changes that a Done carries.
+    pub async fn reply(&self, thread: Uuid, body: &str, outcome: Option<&str>, changes: &[String]) -> Result<Posted> {
+        let mut reply = json!({ "body": body, "outcome": outcome, "once": true });
+        // An older server refuses a field that it does not know.
+        if !changes.is_empty() {
+            reply["changes"] = json!(changes);
+        }
+        self.post(&format!("/threads/{thread}/comments"), reply).await
+    }
+
     /// Takes the id of a thread or of a reply.
     pub(crate) async fn withdraw(&self, id: Uuid) -> Result<()> {
         let is_missing = |error: &Error| error.code == "not-found";

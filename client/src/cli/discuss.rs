@@ -52,12 +52,15 @@ pub struct Reply {
     /// Answer that you will not do it
     #[arg(long, conflicts_with = "done")]
     wont_do: bool,
+    /// Words of a changed sentence elsewhere that is part of this answer. Repeat the option for each change
+    #[arg(long = "change", value_name = "QUOTE", requires = "done")]
+    changes: Vec<String>,
 }
 
-pub async fn reply(connection: &Connection, Reply { point, words, done, wont_do }: Reply) -> Result<Output> {
+pub async fn reply(connection: &Connection, Reply { point, words, done, wont_do, changes }: Reply) -> Result<Output> {
     let (api, Point { thread, about, .. }) = find_point(connection, point)?;
-    let body = json!({ "body": read_words(words)?, "outcome": done.then_some("done").or(wont_do.then_some("wont_do")), "once": true });
-    let comment: Posted = api.post(&format!("/threads/{thread}/comments"), body).await?;
+    let outcome = done.then_some("done").or(wont_do.then_some("wont_do"));
+    let comment = api.reply(thread, &read_words(words)?, outcome, &changes).await?;
     let lead = format!("{} point {point} ({about}).", if done || wont_do { "Answered" } else { "Replied to" });
     Ok(Output::new(report::replied(&lead, &comment), &comment))
 }

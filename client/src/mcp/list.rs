@@ -146,6 +146,10 @@ fn drafting() -> Vec<Tool> {
         json!({
             "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do"] },
             "accept": { "type": "integer", "description": "To accept the suggestion, give the edition number that `points` shows" },
+            "changes": {
+                "type": "array", "items": string,
+                "description": "With `done`: a quote from each changed sentence elsewhere that answers the point",
+            },
         }),
         &["thread"],
     );

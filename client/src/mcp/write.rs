@@ -115,12 +115,14 @@ pub struct Answer {
     body: String,
     outcome: Option<String>,
     accept: Option<Value>,
+    #[serde(default)]
+    changes: Vec<String>,
 }
 
-pub async fn answer(api: &Api, Answer { thread, body, outcome, accept }: Answer) -> Result<String> {
+pub async fn answer(api: &Api, Answer { thread, body, outcome, accept, changes }: Answer) -> Result<String> {
     // Editions start at 1, and some clients fill in 0 or false for an argument that they do not mean.
     let Some(edition) = accept.filter(|edition| edition.as_i64() != Some(0) && edition.as_bool() != Some(false)) else {
-        let reply = api.post(&format!("/threads/{thread}/comments"), json!({ "body": body, "outcome": outcome, "once": true })).await?;
+        let reply = api.reply(thread, &body, outcome.as_deref(), &changes).await?;
         return Ok(report::replied("Posted.", &reply));
     };
     // Taking the newest edition could apply words that the caller has not read.
@@ -129,7 +131,7 @@ pub async fn answer(api: &Api, Answer { thread, body, outcome, accept }: Answer)
             "`accept` takes the number of the edition that you read. If `points` says “suggests (edition 1, …)”, give 1.",
         ));
     }
-    if !body.is_empty() || outcome.is_some() {
+    if !body.is_empty() || outcome.is_some() || !changes.is_empty() {
         return Err(Error::usage("`accept` answers the point by itself. To add a reply, make a separate call."));
     }
     api.post::<()>(&format!("/threads/{thread}/accept"), json!({ "edition": edition })).await?;

@@ -16,7 +16,9 @@ mod signing_in;
 mod writer;
 mod writing;
 
-pub use discussion::{comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads, why, withdrawals};
+pub use discussion::{
+    answer_changes, comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads, why, withdrawals,
+};
 pub use integrations::{channel_news, connections, deliveries, direct_messages, leases, pull_requests, readings};
 pub use library::{
     access_requests, attachments, backlinks, designs, history, imports, kept_files, labels, looks, maps, moves, owners, participants,

@@ -53,6 +53,9 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         left_out: None,
         moved_edits: None,
         rest: None,
+        awaited: Vec::new(),
+        byline: crate::next_step::Byline::default(),
+        look_from: None,
     }
 }
 

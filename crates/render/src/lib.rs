@@ -39,7 +39,7 @@ pub use changes::edit_words::EditWords;
 pub use changes::passages;
 pub use changes::rewording::{ChangedWords, Rewording, WordChange, sentence_ranges};
 pub use changes::text_map::TextMap;
-pub use compare::excerpt::Excerpt;
+pub use compare::excerpt::{Excerpt, ListedChange};
 pub use drawings::diagrams::model_picture::draw_unchanged_model;
 pub use drawings::diagrams::{Diagrams, mermaid_parts, mermaid_sources};
 pub use drawings::model_difference::ModelDifference;
@@ -217,18 +217,20 @@ pub fn compare_comments(from: &str, to: &str, targets: &Targets) -> String {
 ///
 /// If there is one passage and it is all of `old`, then `old` counts as its quote: what surrounds it in `new` is not marked as inserted.
 pub fn excerpts(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -> Vec<Excerpt> {
-    excerpts_among(old, new, ranges, ranges, targets)
+    compare::excerpt::of(old, new, &to_bytes(old, new, ranges), targets)
 }
 
 /// A passage's UTF-16 ranges in an old and a new text.
 pub type RangePair = ((u32, u32), (u32, u32));
 
-/// Like [`excerpts`], where more `points` than those of `ranges` have passages of their own.
-pub fn excerpts_among(old: &str, new: &str, ranges: &[RangePair], points: &[RangePair], targets: &Targets) -> Vec<Excerpt> {
+/// Lists the changes between two texts in order, each with those of the passages in `ranges` whose excerpts show it.
+pub fn list_changes(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -> Vec<ListedChange> {
+    compare::excerpt::list(old, new, &to_bytes(old, new, ranges), targets)
+}
+
+fn to_bytes(old: &str, new: &str, ranges: &[RangePair]) -> Vec<Hunk> {
     let (before, after) = (utf16::Utf16Offsets::new(old), utf16::Utf16Offsets::new(new));
-    let [passages, points]: [Vec<Hunk>; 2] = [ranges, points]
-        .map(|all| all.iter().map(|&(old, new)| Hunk { old: before.byte_range(old), new: after.byte_range(new) }).collect());
-    compare::excerpt::of(old, new, &passages, &points, targets)
+    ranges.iter().map(|&(old, new)| Hunk { old: before.byte_range(old), new: after.byte_range(new) }).collect()
 }
 
 /// A replacement: deletes `delete` UTF-16 units at `at` and inserts `insert` there. Positions refer to the text before any edit.

@@ -54,6 +54,8 @@ pub enum Act {
     Reply(Point, &'static str),
     /// Answers with "Done", which the next [`Act::Send`] publishes.
     Answer(Point, &'static str),
+    /// A Done that carries the changes that show one of these words.
+    AnswerWith(Point, &'static str, &'static [&'static str]),
     Resolve(Point),
     Review(Verdict, &'static str),
     /// Leaves a summary in the Merge dialog, for whoever merges.

@@ -1,8 +1,11 @@
 //! People stay in charge: what an `agent` token can do in its own proposal, and how everything by token says so.
 
 use api::teams::SetPolicy;
+use api::threads::DiffPoints;
 use model::policy::Policy;
+use model::revision::ComparisonSide;
 use model::role::Role;
+use model::thread::CarriedChange;
 use model::token::Scope;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -43,6 +46,38 @@ async fn an_agent_answers_and_sends_but_never_resolves_approves_or_merges(db: Pg
         let page = world.server.browser().request_without_origin(Method::POST, "/rpc/proposals/merge").bearer_auth(&client.token);
         assert_eq!(TestResponse::send(page.form(&[("proposal", id.as_str()), ("revision", "2")])).await.status, 401);
     }
+    world.merge(&id, 2).await.assert_ok();
+}
+
+#[testkit::test]
+async fn an_agent_names_the_changes_of_its_answer_and_reads_who_is_awaited(db: PgPool) {
+    let world = World::new(db).await;
+    let (agent, (design, id)) = (world.ada_with(Scope::Agent).await, world.create_design(TEXT).await);
+    let call = async |tool, arguments| mcp::call(&world.server, &agent.token, tool, arguments).await;
+    world.send(&id).await;
+    let (point, name) = (world.object(&id, "twice").await, format!("D-{design}/P-1"));
+    let edits = json!([{ "old": "the entries.", "new": "the entries. Each zone has a copy. A zone is a building." }]);
+    call("edit", json!({ "proposal": name, "edits": edits })).await.unwrap();
+
+    let refused = call("answer", json!({ "thread": point, "outcome": "done", "changes": ["zone"] })).await.unwrap_err();
+    assert!(refused.contains("“Each zone has a copy.”, “A zone is a building.”"), "{refused}");
+    for quote in ["has a copy", "Each zone"] {
+        call("answer", json!({ "thread": point, "outcome": "done", "changes": [quote] })).await.unwrap();
+    }
+    assert_eq!(world.threads(&id).await[0]["comments"].as_array().unwrap().len(), 2, "the same answer is posted once");
+    let di = ApiClient::new(&world.server, world.team, "di", Role::Editor, Scope::Write).await;
+    call("send", json!({ "proposal": name, "to": ["bo@example.org", "di@example.org"] })).await.unwrap();
+    let diffs = DiffPoints { proposal: id.parse().unwrap(), to: ComparisonSide::Revision(2), threads: vec![point.parse().unwrap()] };
+    let diff = world.server.service.call(&world.bo.person.caller(), diffs).await.unwrap().remove(0);
+    assert!(matches!(&diff.carried[..], [CarriedChange::Shown { html, .. }] if html == "<ins>Each zone has a copy.</ins>"), "{diff:?}");
+
+    world
+        .bo
+        .post(&format!("/proposals/{id}/reviews"), json!({ "revision": 2, "verdict": "approve", "resolve_own": true }))
+        .await
+        .assert_ok();
+    let proposal: Value = agent.get(&format!("/proposals/{id}")).await.json();
+    assert_eq!((&proposal["status"], &proposal["awaited"][0]["id"]), (&json!("ready"), &json!(di.person.account)));
     world.merge(&id, 2).await.assert_ok();
 }
 

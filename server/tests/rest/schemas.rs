@@ -73,6 +73,7 @@ fn without_rivals(sample: Value) -> Vec<Value> {
     match rivals.find(|pair| pair.iter().all(|name| sample["query"].get(name).is_some())) {
         Some(pair) => pair.map(|name| without("query", name)).into(),
         None if sample["body"].get("resolution").is_some_and(|choice| choice != "new") => vec![without("body", "text")],
+        None if sample["body"].get("changes").is_some() && sample["body"]["outcome"] != "done" => vec![without("body", "changes")],
         // The scene has no risk to retire, and that answer would hide a refusal of the other fields.
         None if sample["body"].get("retire").is_some() => vec![without("body", "retire"), sample],
         None => vec![sample],

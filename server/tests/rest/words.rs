@@ -10,8 +10,9 @@ use crate::common::{Server, ServerOptions};
 use crate::rest::fixture::World;
 
 /// The starts of words that pages have replaced. `docs/using.md` says with what.
-const REPLACED: [&str; 15] = [
+const REPLACED: [&str; 16] = [
     "thread",
+    "point",
     "discussion",
     "question",
     "praise",

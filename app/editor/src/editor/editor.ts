@@ -219,7 +219,7 @@ class Editor implements EditorHandle {
 
   async #loadPlugins(): Promise<void> {
     const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts"));
-    if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared })) });
+    if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared, emit: this.#emit })) });
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
   }

@@ -25,8 +25,7 @@ pub fn GatePanel(
     let body = if open == 0 {
         view! { <details><summary class="gate-headline">{headline}</summary>{list(rest)}</details> }.into_any()
     } else {
-        let met = format!("{} met or not required", rest.len());
-        view! { <p class="gate-headline">{headline}</p> {list(gate.requirements)} <details><summary class="muted small">{met}</summary>{list(rest)}</details> }
+        view! { <p class="gate-headline">{headline}</p> {list(gate.requirements)} <details><summary class="muted small">"Everything else"</summary>{list(rest)}</details> }
             .into_any()
     };
     view! {

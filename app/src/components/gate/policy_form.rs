@@ -47,7 +47,7 @@ pub fn PolicyForm<F: Operation>(
                 <fieldset class="field">
                     <legend>"A merge is blocked by"</legend>
                     {checkbox("policy[changes_block]", policy.changes_block, "An open request for changes")}
-                    {checkbox("policy[threads_block]", policy.threads_block, "An open blocking point")}
+                    {checkbox("policy[threads_block]", policy.threads_block, "An open blocking comment")}
                     {checkbox("policy[architecture]", policy.architecture, "An architecture error that is not fixed or accepted")}
                 </fieldset>
                 <Field

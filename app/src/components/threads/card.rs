@@ -8,6 +8,7 @@ mod edit_history;
 mod kind;
 mod line;
 mod passage;
+mod picker;
 mod reactions;
 mod reply;
 mod state;
@@ -25,7 +26,7 @@ use self::comment::CommentView;
 pub use self::kind::{kind_choice, kind_name};
 use self::line::PointLine;
 pub use self::line::{KindTag, first_words, plain_words};
-use self::passage::ChangesAround;
+use self::passage::CarriedChanges;
 use self::state::Card;
 pub use self::state::{CardSource, CardState};
 use self::suggestion::SuggestionView;
@@ -66,7 +67,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
             on:focusin=move |_| activate()
             on:click=on_click
         >
-            <span class="thread-mark" aria-hidden="true">{move || point_mark(state.get())}</span>
+            <span class="thread-mark" aria-hidden="true">{move || point_mark(state.get(), thread.read().number)}</span>
             <Show when=move || is_folded.get()><PointLine thread state/></Show>
             {suggests.then(|| view! { <SuggestionView thread/> })}
             <ol class="thread-comments">
@@ -74,7 +75,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
                     <CommentView comment thread/>
                 </For>
             </ol>
-            <ChangesAround/>
+            <CarriedChanges thread/>
             {move || card.read().status.clone().map(|(class, text)| view! { <p class=class>{text}</p> })}
             {move || thread.with(is_agreed_but_blocking).then(|| view! { <p class="thread-status">"Settled, but still blocking until it is resolved"</p> })}
             <Show when=move || card.read().failed_acts != 0><FailedActs thread=id/></Show>
@@ -89,7 +90,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
 }
 
 fn is_on_control(event: &MouseEvent) -> bool {
-    matches!(event_target::<Element>(event).closest("a, button, input, select, summary, textarea, dialog"), Ok(Some(_)))
+    matches!(event_target::<Element>(event).closest("a, button, input, label, select, summary, textarea, dialog"), Ok(Some(_)))
 }
 
 fn is_agreed_but_blocking(thread: &Thread) -> bool {

@@ -17,6 +17,7 @@ mod deep_links;
 mod footer;
 mod head;
 mod keys;
+mod offers;
 mod open_form;
 mod opening;
 mod pins;

@@ -23,6 +23,7 @@ pub(super) fn entry_view(entry: HistoryEntry, team: &str, number: i32) -> AnyVie
         EntryKind::OpenQuestion | EntryKind::Question => format!("Asked by {}", by.name),
         EntryKind::Proposed => format!("{} proposes a change", by.name),
         EntryKind::Amended => format!("Amended by {}", by.name),
+        _ if thread.as_ref().is_some_and(|thread| thread.is_carried) => format!("Changed for a comment in {review}"),
         EntryKind::Settled => format!("Settled in {review}"),
         EntryKind::LeftOpen => format!("Not settled in {review}"),
     };

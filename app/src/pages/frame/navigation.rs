@@ -1,7 +1,9 @@
 //! The main navigation: a sidebar on large screens, behind a button on phones.
 
 use leptos::html;
+use leptos::leptos_dom::helpers::is_browser;
 use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
 use leptos_router::hooks::use_location;
 use model::account::{Me, Membership, Person, RecentDesign};
 use model::bridge::options::DeviceUser;
@@ -9,6 +11,7 @@ use model::ids::AccountId;
 use model::invisible::spell_out;
 use model::sample::Sample;
 use model::team_life::TeamState;
+use web_sys::HtmlElement;
 
 use super::sign_out::SignOutButton;
 use crate::components::{Avatar, Icon};
@@ -19,13 +22,13 @@ use crate::editor;
 pub fn Navigation(me: Me) -> impl IntoView {
     let pathname = use_location().pathname;
     let element = NodeRef::<html::Nav>::new();
-    Effect::new(move || {
-        pathname.track();
-        if let Some(nav) = element.get() {
-            // Fails harmlessly if the popover is not open.
-            let _ = nav.hide_popover();
-        }
-    });
+    Effect::watch(
+        move || pathname.track(),
+        // Fails harmlessly if the popover is not open.
+        move |(), _, _| drop(element.get_untracked().map(|nav| nav.hide_popover())),
+        false,
+    );
+    keep_popovers_open();
     follow_with_guide(me.sample.as_ref().map(|sample| sample.team.clone()), pathname);
     let Me { account, name, operator, teams, waiting, recent, sample, .. } = me;
     let arrival = device_user_json(account, &name, &teams, sample.as_ref());
@@ -75,6 +78,16 @@ pub fn Navigation(me: Me) -> impl IntoView {
                 </div>
             </div>
         </nav>
+    }
+}
+
+/// News draws the navigation again, which would close a menu that the user has open.
+fn keep_popovers_open() {
+    let find = |selector: &str| document().query_selector(selector).ok().flatten()?.dyn_into::<HtmlElement>().ok();
+    for selector in ["#navigation", "#account-menu"] {
+        if is_browser() && find(&format!("{selector}:popover-open")).is_some() {
+            request_animation_frame(move || drop(find(selector).map(|popover| popover.show_popover())));
+        }
     }
 }
 

@@ -98,7 +98,9 @@ fn HomeSection(home: Refetchable<Home>, section: Section, last_done: LastDone) -
         view! { <ProposalRow row last_done/> }
     };
     let empty = match section {
-        Section::NeedsYou => Some("Nothing needs you right now. Requests for review, replies, mentions and follow-ups appear here."),
+        Section::NeedsYou => {
+            Some("Nothing needs you right now. Reviews to give, comments to answer, follow-ups and your drafts appear here.")
+        }
         Section::Decided => Some("Your teams’ newest decisions appear here."),
         Section::Ready | Section::Stuck | Section::Waiting => None,
     };

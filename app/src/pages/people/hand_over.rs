@@ -107,7 +107,7 @@ fn all_teams(teams: Vec<Holdings>) -> AnyView {
 /// Lists what somebody holds in a team, with a choice of successor that must be made, even if it is nobody.
 fn holdings_fields(Holdings { team_name, passes_on, notes, successors, .. }: Holdings, field: String, allows_nobody: bool) -> AnyView {
     if passes_on.is_empty() && notes.is_empty() {
-        return view! { <p class="muted">"They own nothing here, and have no open points or guests."</p> }.into_any();
+        return view! { <p class="muted">"They own nothing here, and have no open comments or guests."</p> }.into_any();
     }
     let option = |Person { id, name, .. }| view! { <option value=id.map(|id: AccountId| id.to_string())>{name}</option> };
     let label = format!("Successor in {team_name}");

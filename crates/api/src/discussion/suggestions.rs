@@ -54,7 +54,10 @@ operations! {
         thread: ThreadId,
         /// The suggestion's `edition` as you read it.
         edition: i32,
-    } -> (), rpc: "/rpc/suggestions/reject", continue_as: true, rest: {
+        /// Markdown, which is posted as a reply in the thread.
+        #[serde(default)]
+        reason: String,
+    } -> (), rpc: "/rpc/suggestions/reject", continue_as: true, limit: LongForm, rest: {
         route: Post("/threads/{thread}/reject"), id: "reject_suggestion", tag: "threads",
         summary: "Reject a suggestion, or withdraw your own.",
         conflicts: Some("`edition`; `decided`; `no-suggestion`; `not-open`; `archived`"),

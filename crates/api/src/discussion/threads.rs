@@ -6,7 +6,9 @@
 use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::reaction::Reaction;
 use model::revision::ComparisonSide;
-use model::thread::{CommentVersion, Kind, LocatedThread, NewThread, Outcome, PointDiff, Thread, ThreadPlace, ThreadTarget};
+use model::thread::{
+    ChangeChoice, CommentVersion, Kind, LocatedThread, NewThread, OfferedChange, Outcome, PointDiff, Thread, ThreadPlace, ThreadTarget,
+};
 use time::Date;
 
 use self::answers::{Created, ThreadList};
@@ -58,8 +60,20 @@ operations! {
         /// Whether the other authors see an author's Done or Won't do, and can send it.
         #[serde(default)]
         shared: bool,
+        /// Decides which changes a Done carries.
+        #[serde(default)]
+        changes: ChangeChoice,
     } -> CommentId,
         rpc: "/rpc/threads/answer_point", continue_as: true, limit: LongForm;
+
+    /// Lists the live text's changes outside a thread's passage, with those ticked that a Done would carry. The `choice` alters what
+    /// the caller's unsent Done carries, if they have one. Changes nothing. Role: editor.
+    OfferChanges { thread: ThreadId, #[serde(default)] choice: ChangeChoice } -> Vec<OfferedChange>,
+        rpc: "/rpc/threads/offer_changes", continue_as: true, limit: LongForm;
+
+    /// Alters which changes the caller's unsent Done carries. Role: editor. Conflicts: `already-sent`.
+    ChooseChanges { thread: ThreadId, #[serde(default)] choice: ChangeChoice } -> (),
+        rpc: "/rpc/threads/choose_changes", continue_as: true, limit: LongForm;
 
     /// Posts what a meeting concluded about a point: agreed, parked, a risk, which needs a body, or a follow-up, which needs a body, a
     /// person and a date.
@@ -185,10 +199,22 @@ operations! {
         /// Post nothing if the thread's last comment is the same, by one of your tokens.
         #[serde(default)]
         once: bool,
+        /// With `done`: the changes outside the thread's passage that answer it. Each is a quote of Markdown from one changed sentence,
+        /// row or line, as it reads now or, for a removal, as it read.
+        #[serde(default)]
+        #[schema(max_items = 50)]
+        changes: Vec<String>,
     } -> Posted, limit: LongForm, rest: {
         route: Post("/threads/{thread}/comments"), id: "reply", tag: "threads",
         summary: "Reply in a thread, or answer its point.",
         answer: Answer::json::<Self, Posted>(201, "The comment"),
-        conflicts: Some("`resolved`; `too-many-comments`; `not-open`; `archived`"),
+        conflicts: Some("`change-not-found`; `ambiguous-change`; `resolved`; `too-many-comments`; `not-open`; `archived`"),
     };
+}
+
+impl AnswerPoint {
+    /// Returns a private answer that carries no change.
+    pub fn new(thread: ThreadId, outcome: Outcome, body: impl Into<String>) -> Self {
+        Self { id: None, thread, outcome, body: body.into(), shared: false, changes: ChangeChoice::default() }
+    }
 }

@@ -59,6 +59,7 @@ async fn select(
             when $4 and threads.kind <> 'praise' and threads.proposal is null and threads.created_at <= versions.created_at
                 and coalesce(threads.resolved_at > versions.created_at, true)
                 then not exists (select from retired_risks where design = $1 and risk = threads.id)
+            when $4 and exists (select from comments where thread = threads.id and changes is not null) then true
             when threads.kind in ('nit', 'praise') then false
             when $4 and exists (select from comments where thread = threads.id and outcome = 'agreed') then true
             when threads.resolved_at is null then threads.created_at > versions.created_at

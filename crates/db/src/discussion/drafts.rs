@@ -133,6 +133,7 @@ pub async fn list(
             answered: None,
             assignee: None,
             due: None,
+            number: None,
         });
     }
     Ok((thread_rows, comment_rows))

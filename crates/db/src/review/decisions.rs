@@ -97,6 +97,8 @@ pub struct NewDecision<'a> {
     pub outcomes: &'a [ThreadOutcome],
     /// Set if an import accepts the text, and no review.
     pub imported: Option<&'a Origin>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    pub awaited: &'a [AccountId],
     pub by: AccountId,
     pub at: OffsetDateTime,
 }
@@ -106,9 +108,9 @@ pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
         "
         insert into decisions (
             design, version, proposal, revision, why, authors, suggesters, votes, gate, practices, risks, merged_by, merged_at,
-            summary, outcomes, imported
+            summary, outcomes, imported, awaited
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, nullif($14, ''), nullif($15::jsonb, '[]'), $16)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, nullif($14, ''), nullif($15::jsonb, '[]'), $16, nullif($17::uuid[], '{}'))
         ",
         new.design.0,
         new.version,
@@ -126,6 +128,7 @@ pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
         new.summary,
         Json(new.outcomes) as _,
         new.imported.map(Json) as _,
+        &new.awaited.iter().map(|account| account.0).collect::<Vec<_>>(),
     )
     .execute(&mut **db)
     .await?;
@@ -194,6 +197,7 @@ pub struct DecisionRow {
     pub settled: Vec<ResolvedThread>,
     pub summary: Option<String>,
     pub outcomes: Vec<ThreadOutcome>,
+    pub awaited: Vec<AccountId>,
     /// The names in it that must not be shown.
     pub erased_names: Vec<String>,
     /// Who merged.
@@ -212,7 +216,7 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
             decisions.authors as "authors: Json<Vec<Person>>", decisions.suggesters as "suggesters: Json<Vec<Person>>",
             decisions.votes as "votes: Json<Vec<Vote>>", decisions.gate as "gate: Json<Vec<gate::StoredRequirement>>",
             decisions.practices as "practices: Json<Vec<QuestionStatus>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
-            decisions.settled as "settled: Json<Vec<ResolvedThread>>", decisions.summary,
+            decisions.settled as "settled: Json<Vec<ResolvedThread>>", decisions.summary, decisions.awaited,
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
             proposals.number as proposal, accounts.id as "by?", accounts.name as "by_name?"
         from decisions
@@ -245,6 +249,7 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
         settled: row.settled.0,
         summary: row.summary,
         outcomes: row.outcomes.0,
+        awaited: row.awaited.into_iter().flatten().map(AccountId).collect(),
         erased_names: row.erased_names,
         by: person(row.by, row.by_name).via(row.via),
         at: row.merged_at,

@@ -3,7 +3,7 @@
 use model::account::Person;
 use model::approval::{SubmittedVerdict, VerdictOutcome};
 use model::ids::{AccountId, ProposalId};
-use model::next_step::{GivenVerdict, Obstacle, OpenPoints, StepFacts, Viewer};
+use model::next_step::{GivenVerdict, Obstacle, OpenPoints, STUCK_AFTER, StepFacts, Viewer};
 use model::review::Verdict;
 use serde::Deserialize;
 use sqlx::PgExecutor;
@@ -30,11 +30,14 @@ struct VerdictColumns {
 }
 
 #[derive(Debug, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 struct PointColumns {
     by: Option<Person>,
     assignee: Option<Person>,
     is_answered: bool,
     is_blocking: bool,
+    has_own_answer: bool,
+    has_shared_answer: bool,
     count: usize,
 }
 
@@ -45,9 +48,16 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: Acc
     let rows = rows.into_iter().map(|row| {
         let awaited = list(row.awaited);
         let facts = StepFacts {
-            viewer: Viewer { account: viewer, may_edit: row.may_edit, has_drafts: row.has_drafts, has_answers: row.has_answers },
+            viewer: Viewer {
+                account: viewer,
+                may_edit: row.may_edit,
+                drafts: usize::try_from(row.drafts).unwrap_or_default(),
+                has_answers: row.has_answers,
+            },
             revision: row.revision,
             authors: list(row.authors),
+            stand_ins: list(row.stand_ins),
+            is_stuck: row.moved_at.is_some_and(|at| now - at >= STUCK_AFTER),
             is_edited: false,
             is_outdated: row.is_outdated,
             conflicts: usize::try_from(row.conflicts).unwrap_or_default(),
@@ -77,6 +87,8 @@ fn given_verdict(VerdictColumns { by, verdict, revision, has_ended, can_review, 
     GivenVerdict { submitted: SubmittedVerdict { by, verdict, revision, outcome }, is_answered, can_review }
 }
 
-fn open_points(PointColumns { by, assignee, is_answered, is_blocking, count }: PointColumns) -> OpenPoints {
-    OpenPoints { by, assignee, is_answered, is_blocking, count }
+fn open_points(
+    PointColumns { by, assignee, is_answered, is_blocking, has_own_answer, has_shared_answer, count }: PointColumns,
+) -> OpenPoints {
+    OpenPoints { by, assignee, is_answered, is_blocking, has_own_answer, has_shared_answer, count }
 }

@@ -7,28 +7,29 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflic
         then concat_ws(' ', newest.number, proposals.base, logs.head, md5(proposals.title || proposals.pictures::text))
     end as "edit_stamp?",
     coalesce(viewer.role in ('editor', 'admin'), false) as "may_edit!",
-    coalesce(viewer.role <> 'viewer' and drafts.count > 0, false) as "has_drafts!", drafts.answers > 0 as "has_answers!",
+    case when viewer.role <> 'viewer' then drafts.count else 0 end as "drafts!", drafts.answers > 0 as "has_answers!",
     exists (select from shared_answers where proposal = proposals.id and sees_answer(shared_answers, $2)) as "sees_answers!",
+    greatest(
+        newest.created_at,
+        (select max(at) from reviews where proposal = proposals.id),
+        (select max((select max(created_at) from comments where thread = threads.id)) from threads where threads.proposal = proposals.id)
+    ) as "moved_at?",
     (
         select count(*) from looks
         join invitations on invitations.id = looks.invitation and invitations.role <> 'viewer'
         where looks.proposal = proposals.id and is_review and used_at is null and revoked_at is null and expires_at > $3
     ) as "invited!",
-    (
-        select jsonb_agg(
-            jsonb_build_object('id', accounts.id, 'name', accounts.name)
-            order by accounts.id is not distinct from coalesce(successor.account, proposals.created_by) desc, accounts.name, accounts.id
-        )
-        from (
-            select proposals.created_by as account union select successor.account
-            union select account from contributions where document = proposals.id
-        ) as writers
-        join members on members.team = designs.team and members.account = writers.account and members.role in ('editor', 'admin')
-        join accounts on accounts.id = writers.account and accounts.suspended_at is null
-        where readable(designs, accounts.id)
-            -- Nobody waits for an opener who has handed over, but they can still take their steps.
-            and (successor.account is null or accounts.id is distinct from proposals.created_by or accounts.id = $2)
-    ) as "authors?: Json<Vec<Person>>",
+    authors.people as "authors?: Json<Vec<Person>>",
+    case when authors.people is null then (
+        select jsonb_agg(jsonb_build_object('id', id, 'name', name) order by name, id) from (
+            select accounts.id, accounts.name, rank() over (order by accounts.id is not distinct from designs.owner desc)
+            from members
+            join accounts on accounts.id = members.account and accounts.suspended_at is null
+            where members.team = designs.team and readable(designs, accounts.id)
+                and (members.role = 'admin' or members.role = 'editor' and accounts.id = designs.owner)
+        ) as ranked
+        where rank = 1
+    ) end as "stand_ins?: Json<Vec<Person>>",
     (
         select jsonb_agg(jsonb_build_object('id', id, 'name', name) order by name, id) from accounts where id = any(awaited.first)
     ) as "awaited?: Json<Vec<Person>>",
@@ -66,17 +67,21 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflic
                     select jsonb_build_object('id', accounts.id, 'name', accounts.name) from eligible join accounts on accounts.id = eligible.account
                     where eligible.team = designs.team and eligible.account = points.assignee and readable(designs, accounts.id)
                 ),
-                'is_answered', points.is_answered, 'is_blocking', points.is_blocking, 'count', points.count
+                'is_answered', points.is_answered, 'is_blocking', points.is_blocking, 'count', points.count,
+                'has_own_answer', points.has_own_answer, 'has_shared_answer', points.has_shared_answer
             )
             order by points.first
         )
         from (
-            select created_by, assignee, answered_at is not null as is_answered, kind = 'blocking' as is_blocking, count(*), min(created_at) as first
+            select created_by, assignee, answered_at is not null as is_answered, kind = 'blocking' as is_blocking,
+                exists (select from drafts where thread = threads.id and account = $2 and outcome in ('done', 'wont_do')) as has_own_answer,
+                exists (select from shared_answers where thread = threads.id and sees_answer(shared_answers, $2)) as has_shared_answer,
+                count(*), min(created_at) as first
             from threads
             where threads.proposal = proposals.id and resolved_at is null and kind <> 'praise' and due is null
                 -- a reply to an undecided suggestion leaves nothing to check
                 and (answered_at is null or not exists (select from suggestions where thread = threads.id and state = 'open'))
-            group by 1, 2, 3, 4
+            group by 1, 2, 3, 4, 5, 6
         ) as points
     ) as "points?: Json<Vec<PointColumns>>"
 from proposals
@@ -91,8 +96,23 @@ left join lateral (
     limit 1
 ) as successor on true
 left join lateral (
-    select number, base, seq, title, pictures from revisions where proposal = proposals.id order by number desc limit 1
+    select number, base, seq, title, pictures, created_at from revisions where proposal = proposals.id order by number desc limit 1
 ) as newest on true
+cross join lateral (
+    select jsonb_agg(
+        jsonb_build_object('id', accounts.id, 'name', accounts.name)
+        order by accounts.id is not distinct from coalesce(successor.account, proposals.created_by) desc, accounts.name, accounts.id
+    )
+    from (
+        select proposals.created_by as account union select successor.account
+        union select account from contributions where document = proposals.id
+    ) as writers
+    join members on members.team = designs.team and members.account = writers.account and members.role in ('editor', 'admin')
+    join accounts on accounts.id = writers.account and accounts.suspended_at is null
+    where readable(designs, accounts.id)
+        -- Nobody waits for an opener who has handed over, but they can still take their steps.
+        and (successor.account is null or accounts.id is distinct from proposals.created_by or accounts.id = $2)
+) as authors (people)
 cross join lateral (
     select count(*) filter (where resolution is null) as open, coalesce(max(resolved_after), 0) as resolved_after
     from conflicts where proposal = proposals.id

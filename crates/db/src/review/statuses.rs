@@ -12,6 +12,8 @@ pub struct StatusRow {
     /// The status without regard to reviews.
     pub status: Status,
     pub changes_requested: bool,
+    /// Whether a review is awaited. It is known only where there is a stamp.
+    pub is_awaited: bool,
     /// `None` if the gate cannot be met. Otherwise a text that changes with the design, the proposal, its text and the team's audit log.
     pub stamp: Option<String>,
 }
@@ -36,16 +38,8 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
                             and (later.verdict = 'request_changes' or later.verdict = 'approve' and later.revision >= reviews.revision)
                     )
             ) as "changes_requested!",
-            -- a gate needs an approval, an override, or a revision that changes nothing
-            case when newest.number is not null and (
-                (select true from reviews where reviews.proposal = proposals.id and reviews.verdict = 'approve' limit 1)
-                or (select true from overrides where overrides.proposal = proposals.id limit 1)
-                or (
-                    select versions.content_hash = newest.content_hash or versions.sections = newest.sections
-                    from versions
-                    where versions.design = proposals.design and versions.number = proposals.base
-                )
-            ) then (
+            case when gate.may_be_met then exists (select from awaited where awaited.proposal = proposals.id) else false end as "is_awaited!",
+            case when gate.may_be_met then (
                 select concat_ws(
                     ' ', designs.xmin, proposals.xmin, (select head from logs where logs.id = proposals.id),
                     (select max(audit.nth) from audit where audit.team = designs.team)
@@ -62,6 +56,19 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
             order by revisions.number desc
             limit 1
         ) as newest on true
+        -- a gate needs an approval, an override, or a revision that changes nothing
+        cross join lateral (
+            select newest.number is not null and (
+                (select true from reviews where reviews.proposal = proposals.id and reviews.verdict = 'approve' limit 1)
+                or (select true from overrides where overrides.proposal = proposals.id limit 1)
+                or (
+                    select versions.content_hash = newest.content_hash or versions.sections = newest.sections
+                    from versions
+                    where versions.design = proposals.design and versions.number = proposals.base
+                )
+            ) as may_be_met
+            offset 0
+        ) as gate
         order by asked.place
         "#,
         &ids,
@@ -74,6 +81,7 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
                 proposal: ProposalId(row.id),
                 status: Status::of(parse_enum(&row.state)?, row.closed_as.as_deref().map(parse_enum).transpose()?),
                 changes_requested: row.changes_requested,
+                is_awaited: row.is_awaited,
                 stamp: row.stamp,
             })
         })

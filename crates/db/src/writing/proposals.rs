@@ -96,6 +96,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
                 number: row.number,
                 title: row.title,
                 why: row.why,
+                awaited: false,
                 state: parse_enum(&row.state)?,
                 status: Status::of(parse_enum(&row.state)?, row.closed_as.as_deref().map(parse_enum).transpose()?),
                 closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,

@@ -8,6 +8,7 @@ use crate::ids::ThreadId;
 use crate::outline::unseen::TextChange;
 use crate::save_state::{RejectionReason, SaveState, SaveStatus};
 use crate::selection::RawSelection;
+use crate::thread::Positions;
 
 /// An event, encoded as `{"status": {…}}`. It is externally tagged so that it can be parsed in one pass.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -46,6 +47,8 @@ pub enum TextEvent {
     Paused {},
     /// Editor only: the user is about to make their first edit here.
     FirstEdit {},
+    /// Editor only: the user has typed or deleted these characters while a thread's card was open.
+    Edited { thread: ThreadId, edits: Vec<Positions> },
     /// Reader only: the `id` of the heading being read.
     Heading { anchor: String },
     /// Editor only: the offset being read.

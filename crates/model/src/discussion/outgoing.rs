@@ -10,15 +10,30 @@ use uuid::Uuid;
 use crate::error::AppError;
 use crate::ids::ThreadId;
 use crate::selection::Selection;
-use crate::thread::{Comment, Kind, Outcome, Round, Thread};
+use crate::thread::{ChangeChoice, Comment, Kind, Outcome, Round, Thread};
 
 /// A `draft` waits for the user's review. An answer is always a draft.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Act {
-    Start { on: Option<Selection>, kind: Kind, draft: bool },
-    Reply { thread: ThreadId, draft: bool },
-    Answer { thread: ThreadId, outcome: Outcome },
-    Resolve { thread: ThreadId, resolved: bool },
+    Start {
+        on: Option<Selection>,
+        kind: Kind,
+        draft: bool,
+    },
+    Reply {
+        thread: ThreadId,
+        draft: bool,
+    },
+    Answer {
+        thread: ThreadId,
+        outcome: Outcome,
+        #[serde(default)]
+        changes: ChangeChoice,
+    },
+    Resolve {
+        thread: ThreadId,
+        resolved: bool,
+    },
 }
 
 impl Act {

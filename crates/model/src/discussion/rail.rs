@@ -23,6 +23,7 @@ pub struct ListedThread {
     pub group: Group,
     pub state: PointState,
     pub is_agreed: bool,
+    pub number: Option<i32>,
 }
 
 /// Returns the threads that match and `kept`, in the order of their passages in the shown text. `places` is sorted by thread.
@@ -32,7 +33,19 @@ pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, ro
     for thread in threads.iter().filter(|thread| filter.matches(thread, round) || Some(thread.id) == kept) {
         let (group, from) = locate(thread, places);
         let at = listed.partition_point(|(other_from, other)| (other.group, *other_from) <= (group, from));
-        listed.insert(at, (from, ListedThread { id: thread.id, group, state: thread.point_state(round), is_agreed: thread.is_agreed() }));
+        listed.insert(
+            at,
+            (
+                from,
+                ListedThread {
+                    id: thread.id,
+                    group,
+                    state: thread.point_state(round),
+                    is_agreed: thread.is_agreed(),
+                    number: thread.number,
+                },
+            ),
+        );
     }
     listed.into_iter().map(|(_, one)| one).collect()
 }
@@ -69,7 +82,7 @@ mod tests {
     use super::*;
 
     fn point(state: PointState, is_agreed: bool) -> ListedThread {
-        ListedThread { id: ThreadId(uuid::Uuid::nil()), group: Group::Passage, state, is_agreed }
+        ListedThread { id: ThreadId(uuid::Uuid::nil()), group: Group::Passage, state, is_agreed, number: None }
     }
 
     #[test]
@@ -78,6 +91,6 @@ mod tests {
             (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
         assert_eq!([describe_due(&[open, agreed], 0), describe_due(&[agreed, settled], 0)], ["1 to answer", "1 settled"]);
         let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
-        assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 points for you", "No points left for you"]);
+        assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 comments for you", "No comments left for you"]);
     }
 }

@@ -1,11 +1,13 @@
 //! Threads: discussions anchored to text.
 
+mod choice;
 mod drafts;
 mod place;
 mod point;
 mod turn;
 mod wire;
 
+pub use choice::{CarriedChange, ChangeChoice, ChangeName, OfferedChange, Positions};
 pub use drafts::describe_drafts;
 pub use place::{Blocks, OtherChanges, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};
@@ -151,6 +153,9 @@ pub struct Thread {
     /// The name of the box, arrow, message or diagram that the quote is the source of.
     #[serde(default)]
     pub part: Option<String>,
+    /// Counts the published threads of its proposal, and is the same for everybody. `None` until the thread is published.
+    #[serde(default)]
+    pub number: Option<i32>,
 }
 
 /// What a thread is to a finished review.
@@ -182,9 +187,10 @@ impl Thread {
             comments,
             in_review,
             part,
+            number,
         } = self;
-        (*id, *draft, *kind, *revision, *yours, *in_review)
-            == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review)
+        (*id, *draft, *kind, *revision, *yours, *in_review, *number)
+            == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review, other.number)
             && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
             && (quote, part, suggestion, comments) == (&other.quote, &other.part, &other.suggestion, &other.comments)
     }
@@ -314,6 +320,7 @@ mod tests {
         let id = ThreadId(uuid::Uuid::from_u128(number));
         Thread {
             in_review: None,
+            number: None,
             part: None,
             id,
             draft: false,

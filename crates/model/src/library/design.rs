@@ -75,6 +75,9 @@ pub struct CurrentProposal {
     pub number: i32,
     pub title: String,
     pub status: crate::status::Status,
+    /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
+    #[serde(default)]
+    pub awaited: bool,
 }
 
 /// A row in a team's list of designs.
@@ -247,6 +250,9 @@ pub struct DesignCard {
     pub imported: Option<super::origin::ImportFacts>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub moved_to: Option<super::lifecycle::ForeignDesign>,
+    /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
+    #[serde(default)]
+    pub awaited: bool,
 }
 
 /// A design whose text refers to another design.

@@ -142,10 +142,10 @@ impl Policy {
             ApprovalScope::BySection => "of each changed section",
         };
         let stops = match (self.changes_block, self.threads_block) {
-            (true, true) => "requests for changes and blocking points prevent merging",
-            (true, false) => "requests for changes prevent merging, but blocking points do not",
-            (false, true) => "blocking points prevent merging, but requests for changes do not",
-            (false, false) => "requests for changes and blocking points do not prevent merging",
+            (true, true) => "requests for changes and blocking comments prevent merging",
+            (true, false) => "requests for changes prevent merging, but blocking comments do not",
+            (false, true) => "blocking comments prevent merging, but requests for changes do not",
+            (false, false) => "requests for changes and blocking comments do not prevent merging",
         };
         let owners = if self.owners { "; owners must approve changes in their sections" } else { "" };
         let architecture = if self.architecture { "; architecture errors must be fixed or accepted" } else { "" };
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn a_policy_describes_what_it_requires() {
-        let strict = "1 approval of the whole revision; requests for changes and blocking points prevent merging; \
+        let strict = "1 approval of the whole revision; requests for changes and blocking comments prevent merging; \
                       owners must approve changes in their sections; architecture errors must be fixed or accepted";
         assert_eq!(Policy::default().describe(), strict);
         let loose = Policy {
@@ -181,7 +181,7 @@ mod tests {
         };
         assert_eq!(
             loose.describe(),
-            "2 approvals of each changed section; requests for changes and blocking points do not prevent merging"
+            "2 approvals of each changed section; requests for changes and blocking comments do not prevent merging"
         );
     }
 

@@ -68,9 +68,9 @@ pub struct BrokenConnection {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Section {
-    /// It is the user's turn, or they have a follow-up in it.
+    /// The user has a step to take in it, a question to answer or a follow-up, or it is their draft.
     NeedsYou,
-    /// It can be merged, whoever's turn it is.
+    /// It can be merged, and no review is awaited.
     Ready,
     /// Its review is overdue, or nobody has taken a turn for three days.
     Stuck,
@@ -114,8 +114,12 @@ pub struct HomeRow {
     /// An in-app link.
     pub link: String,
     pub action: Option<RowAction>,
-    /// Whether it is the user's turn, which they can mark as done. A follow-up is ticked off on the design instead.
+    /// Whether it has a request or news for the user, which they can mark as done.
+    /// A follow-up is ticked off on the design instead.
     pub turn: bool,
+    /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
+    #[serde(default)]
+    pub awaited: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

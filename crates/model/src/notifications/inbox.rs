@@ -19,6 +19,7 @@
 //! | a thread is resolved or reopened, or a suggestion is decided | | the person who did it, in that thread |
 //! | someone is asked to take a look | that person, as a mention | |
 //! | they open it | | that person |
+//! | an admin dismisses a review | its reviewer | |
 //! | a guest answers | the person who shared the revision | |
 //! | an admin makes themselves a reader of a restricted design | its readers | |
 //! | a member asks for access to a restricted design | its readers who are editors | |
@@ -294,6 +295,9 @@ pub struct InboxDetail {
     /// Set in the entry that tells an author of a decision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decided: Option<Decided>,
+    /// Whether an admin has dismissed the user's review. `quote` has the reason.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub dismissed: bool,
     /// Whether a request for access stands for an invitation that could not let its person in.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub joined: bool,

@@ -100,12 +100,24 @@ pub struct Decision {
     /// The people of the follow-ups, with today's names, unless their account has been deleted.
     #[serde(default)]
     pub assignees: Vec<Person>,
+    /// The asked reviewers whose verdict the merge did not wait for, with today's names.
+    #[serde(default)]
+    pub awaited: Vec<Person>,
     /// What had been said in the open and the resolved threads.
     #[serde(default)]
     pub exchanges: Vec<Exchange>,
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
+}
+
+/// Returns "Merged without Jonas’s review", or `None` if nobody was awaited.
+pub fn say_awaited(awaited: &[Person]) -> Option<String> {
+    match awaited {
+        [] => None,
+        [only] => Some(format!("Merged without {}’s review", only.name)),
+        several => Some(format!("Merged without the reviews of {}", crate::sentence::list_names(several))),
+    }
 }
 
 /// A review as recorded in a decision.

@@ -11,9 +11,10 @@ mod turns;
 mod waiting;
 
 pub use button::MainAction;
-pub use facts::{GivenVerdict, Obstacle, OpenPoints, StepFacts, Viewer};
+pub use facts::{GivenVerdict, Obstacle, OpenPoints, STUCK_AFTER, StepFacts, Viewer};
 use serde::{Deserialize, Serialize};
 pub use turns::Turn;
+pub use waiting::Byline;
 
 /// What somebody has to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -44,6 +44,12 @@ impl Status {
         }
     }
 
+    /// Returns the status that pages and messages show. People come before the gate, so a proposal that awaits a review is not Ready.
+    #[must_use]
+    pub fn shown(self, is_awaited: bool) -> Self {
+        if self == Self::Ready && is_awaited { Self::InReview } else { self }
+    }
+
     /// Returns the label shown to users.
     pub fn label(self) -> &'static str {
         match self {

@@ -135,6 +135,9 @@ pub struct ProposalSummary {
     pub created: OffsetDateTime,
     /// The newest revision's number, or 0 if it was never sent.
     pub revision: i32,
+    /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
+    #[serde(default)]
+    pub awaited: bool,
 }
 
 /// What a proposal's page needs in every mode.
@@ -237,6 +240,15 @@ pub struct ProposalPage {
     /// The number of the proposal to which this one's merge moved the later edits, which its editor still shows.
     #[serde(default)]
     pub rest: Option<i32>,
+    /// The asked reviewers whose verdict is still awaited.
+    #[serde(default)]
+    pub awaited: Vec<Person>,
+    /// Empty unless the proposal is open.
+    #[serde(default)]
+    pub byline: crate::next_step::Byline,
+    /// Who has asked the caller to take a look, until the caller has written or commented.
+    #[serde(default)]
+    pub look_from: Option<Person>,
 }
 
 impl ProposalPage {

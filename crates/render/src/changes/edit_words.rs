@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
+use model::anchor::Passage;
 use pulldown_cmark::{Event, Tag};
 
 use crate::parse::markdown::Events;
@@ -38,6 +39,16 @@ impl<'a> EditWords<'a> {
         }
         let [old, new] = [original, replacement].map(|source| words(&self.text[start..bytes.start], source, &self.text[bytes.end..end]));
         (old != new && (old != original || new != replacement)).then_some((old, new))
+    }
+
+    /// Like [`Self::read`], for an edit that is no longer in a text. Its stored context is short, so emphasis may begin or end beyond it.
+    pub fn read_stored(Passage { quote, before, after, .. }: &Passage, replacement: &str) -> Option<(String, String)> {
+        let read = |(opening, closing): (&str, &str)| {
+            let (start, text) = (opening.len() + before.len(), [opening, before, quote, after, closing].concat());
+            EditWords::new(&text).read(start..start + quote.len(), replacement)
+        };
+        let readings = [("", ""), ("**a ", ""), ("", " a**")].into_iter().filter_map(read);
+        readings.min_by_key(|(old, new)| old.matches('*').count() + new.matches('*').count())
     }
 }
 
@@ -104,6 +115,14 @@ mod tests {
             let start = text.find(original).unwrap();
             let read = EditWords::new(text).read(start..start + original.len(), replacement);
             assert_eq!(read.as_ref().map(|(old, new)| (old.as_str(), new.as_str())), words, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_stored_edit_reads_without_its_marks_also_if_they_began_before_its_context() {
+        for before in ["We use **just ", "only and just "] {
+            let passage = super::Passage { quote: "one** queue".into(), before: before.into(), after: ".".into(), surroundings: None };
+            assert_eq!(EditWords::read_stored(&passage, "two** queues"), Some(("one queue".into(), "two queues".into())), "{before}");
         }
     }
 }

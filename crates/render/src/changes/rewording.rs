@@ -4,6 +4,7 @@
 use model::why::Piece;
 
 use self::sides::Side;
+pub(crate) use self::sides::split as split_into_sentences;
 use crate::{TextMap, tree};
 
 mod changes;

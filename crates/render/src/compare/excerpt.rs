@@ -1,124 +1,147 @@
 //! The small diff of one commented passage: the blocks that it touches ([`units`]), word by word ([`pieces`]), shortened ([`cut`]) and
-//! written as inline HTML ([`html`]).
+//! written as inline HTML ([`html`]). It leaves out the changes of other [`sentences`], which an answer can choose from a [`list`].
 
 use model::thread::Blocks;
 
 use self::drawn::{DrawnChanges, DrawnPassage};
-use self::nearby::FreeChanges;
+pub use self::list::ListedChange;
 use self::pairs::Pairs;
-use self::pieces::{Compared, Content, Piece, Role};
+use self::pieces::{Compared, Content, Role};
 use self::units::{Selection, Units};
 use crate::changes::diff::{Hunk, trimmed};
 use crate::drawings::diagrams::Diagrams;
 use crate::links::targets::Targets;
-use crate::tree;
 use crate::utf16::Utf16Offsets;
+use crate::{RangePair, tree};
 
 mod cut;
 mod drawn;
 mod html;
-mod nearby;
+mod list;
 mod pairs;
 mod pieces;
+mod sentences;
 mod units;
+
+const MOVED: &str = "Moved here";
 
 /// What became of a commented passage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Excerpt {
     /// Sanitised inline HTML with `<del>` and `<ins>`. The passage is in `<mark>` if none of its own words changed.
     pub html: String,
-    /// Whether the blocks that the passage touches differ, have moved or have a new neighbour.
+    /// Whether the sentences that the passage touches differ or have moved.
     pub changed: bool,
-    /// The heading above the passage.
-    pub section: String,
-    /// The section's nearest changed blocks that are no point's passage, each written like `html`.
-    pub nearby: Vec<String>,
     /// The blocks whose changes `html` shows whole.
     pub shown: Blocks,
-    /// The same for `nearby`.
-    pub shown_nearby: Blocks,
 }
 
-/// Returns an excerpt for each pair of byte ranges. `points` are the passages of all points, which `nearby` leaves out.
-pub fn of(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
+/// Returns an excerpt for each pair of byte ranges.
+pub fn of(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
     match passages {
         [] => Vec::new(),
         [passage] if passage.old == (0..old.len()) && !new[passage.new.clone()].trim().is_empty() => {
             // A quote may be half a table row or half an emphasis, so it is parsed in the place of what it became.
             let (quote, place) = (old.trim(), trimmed(new, &passage.new));
             let restored = [&new[..place.start], quote, &new[place.end..]].concat();
-            compare(&restored, new, &[Hunk { old: place.start..place.start + quote.len(), new: place }], &[], targets)
+            let passage = Hunk { old: place.start..place.start + quote.len(), new: place };
+            compare(&restored, new, targets, |texts| texts.excerpts(std::slice::from_ref(&passage)))
         }
-        _ => compare(old, new, passages, points, targets),
+        _ => compare(old, new, targets, |texts| texts.excerpts(passages)),
     }
 }
 
-fn compare(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
-    let (before, after) = (tree::build_with_links(old, targets).blocks, tree::build_with_links(new, targets).blocks);
-    let pairs = Pairs::new(&before, &after);
-    let diagrams = (Diagrams::in_blocks(old, &before), Diagrams::in_blocks(new, &after));
-    let drawn = DrawnChanges::new(&diagrams.0, &diagrams.1, &pairs.changed);
-    let (before, after) = (Units::new(old, &before), Units::new(new, &after));
-    let (free, offsets) = (FreeChanges::new(&before, &after, &pairs, &drawn, points), [old, new].map(Utf16Offsets::new));
-    let to_blocks = |lines: Vec<&Hunk>| Blocks {
-        old: lines.iter().map(|one| (offsets[0].at(one.old.start), offsets[0].at(one.old.end))).collect(),
-        new: lines.iter().map(|one| (offsets[1].at(one.new.start), offsets[1].at(one.new.end))).collect(),
-    };
-    let (asked, mut passages) = (passages, passages.to_vec());
-    let mut selections: Vec<(Selection, usize)> =
-        passages.iter_mut().map(|passage| Selection::new(&before, &after, &pairs, passage)).zip(0..).collect();
-    // Passages in the same blocks share one diff, because a block can be very long.
-    selections.sort_by_key(|(selection, _)| (selection.old.start, selection.old.end, selection.new.start, selection.new.end));
-    let mut excerpts = vec![Excerpt::default(); passages.len()];
-    for group in selections.chunk_by(|(one, _), (other, _)| one == other && !one.old.is_empty() && !one.new.is_empty()) {
-        let (selection, passage) = (&group[0].0, &passages[group[0].1]);
-        let sources = (before.source(&selection.old, &passage.old), after.source(&selection.new, &passage.new));
-        let old_blocks = sources.0.as_ref().map_or_else(|| before.blocks(&selection.old), |source| vec![source]);
-        let new_blocks = sources.1.as_ref().map_or_else(|| after.blocks(&selection.new), |source| vec![source]);
-        let compared = Compared::new(&old_blocks, &new_blocks);
-        let is_renested = !compared.is_changed() && before.depths(&selection.old) != after.depths(&selection.new);
-        let note = if selection.is_moved { Some("Moved here") } else { is_renested.then_some("Nested differently") };
-        let is_same = !compared.is_changed() && note.is_none();
-        // A point is often answered by a new paragraph beside its own.
-        let extra = if is_same { after.extra_around(&selection.new, &pairs) } else { Default::default() };
-        let lines = Hunk { old: before.lines(&old_blocks), new: after.lines(&[&extra[0][..], &new_blocks, &extra[1]].concat()) };
-        let [above, below] = extra.map(|blocks| (!blocks.is_empty()).then(|| Compared::new(&[], &blocks)));
-        for &(_, index) in group {
-            let (all, start) = between(above.as_ref(), compared.pieces(&passages[index]), below.as_ref());
-            let mut pieces = cut::shorten(&all, start, selection.is_cut);
-            let is_whole = cut::is_whole(&all, &pieces);
-            pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
-            let changed = !is_same || above.is_some() || below.is_some();
-            let DrawnPassage { own, blocks: lines, is_whole } = drawn.passage(&asked[index]).unwrap_or_else(|| {
-                let html = if changed { drawn.lead(&asked[index]) } else { String::new() } + &html::write(&pieces);
-                DrawnPassage { own: Excerpt { html, changed, ..Excerpt::default() }, blocks: lines.clone(), is_whole: changed && is_whole }
-            });
-            let at = passages[index].new.start;
-            let (heading, section) = after.section_at(at);
-            let nearby: Vec<_> = free.near(at, &section, &lines).collect();
-            excerpts[index] = Excerpt {
-                section: heading.to_owned(),
-                nearby: own.nearby.into_iter().chain(nearby.iter().map(|(html, _)| html.clone())).collect(),
-                shown: to_blocks(Vec::from_iter(is_whole.then_some(&lines))),
-                shown_nearby: to_blocks(nearby.iter().filter_map(|(_, lines)| lines.as_ref()).collect()),
-                ..own
-            };
-        }
-    }
-    excerpts
+/// Returns all changes in the order of the new text, each with those of the `passages` that it is in.
+pub fn list(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<ListedChange> {
+    compare(old, new, targets, |texts| texts.list(passages))
 }
 
-/// Puts a passage's pieces between the added blocks around them, and returns the passage's new index with them.
-fn between<'t>(
-    above: Option<&'t Compared<'t>>,
-    (own, start): (Vec<Piece<'t>>, usize),
-    below: Option<&'t Compared<'t>>,
-) -> (Vec<Piece<'t>>, usize) {
-    let all = |added: &'t Compared<'t>| added.pieces(&Hunk { old: 0..0, new: 0..0 }).0;
-    let gap = [(Role::Gap, Content::Break)];
-    let mut pieces: Vec<Piece<'t>> = above.into_iter().flat_map(|added| all(added).into_iter().chain(gap)).collect();
-    let start = pieces.len() + start;
-    pieces.extend(own);
-    pieces.extend(below.into_iter().flat_map(|added| gap.into_iter().chain(all(added))));
-    (pieces, start)
+/// Two texts, with their blocks paired as on the page.
+struct Texts<'t> {
+    before: Units<'t>,
+    after: Units<'t>,
+    pairs: Pairs,
+    drawn: DrawnChanges<'t>,
+    offsets: [Utf16Offsets<'t>; 2],
+}
+
+fn compare<T>(old: &str, new: &str, targets: &Targets, read: impl FnOnce(&Texts<'_>) -> T) -> T {
+    let old_targets = targets.of_old_text();
+    let (before, after) = (tree::build_with_links(old, &old_targets).blocks, tree::build_with_links(new, targets).blocks);
+    let (pairs, diagrams) = (Pairs::new(&before, &after), (Diagrams::in_blocks(old, &before), Diagrams::in_blocks(new, &after)));
+    let (drawn, offsets) = (DrawnChanges::new(&diagrams.0, &diagrams.1, &pairs.changed), [old, new].map(Utf16Offsets::new));
+    read(&Texts { before: Units::new(old, &before), after: Units::new(new, &after), pairs, drawn, offsets })
+}
+
+impl Texts<'_> {
+    fn excerpts(&self, asked: &[Hunk]) -> Vec<Excerpt> {
+        let (Self { before, after, pairs, drawn, .. }, mut passages) = (self, asked.to_vec());
+        let mut selections: Vec<(Selection, usize)> =
+            passages.iter_mut().map(|passage| Selection::new(before, after, pairs, passage)).zip(0..).collect();
+        // Passages in the same blocks share one diff, because a block can be very long.
+        selections.sort_by_key(|(selection, _)| (selection.old.start, selection.old.end, selection.new.start, selection.new.end));
+        let mut excerpts = vec![Excerpt::default(); passages.len()];
+        for group in selections.chunk_by(|(one, _), (other, _)| one == other && !one.old.is_empty() && !one.new.is_empty()) {
+            let (selection, passage) = (&group[0].0, &passages[group[0].1]);
+            let sources = (before.source(&selection.old, &passage.old), after.source(&selection.new, &passage.new));
+            let old = sources.0.as_ref().map_or_else(|| before.blocks(&selection.old), |source| vec![source]);
+            let new = sources.1.as_ref().map_or_else(|| after.blocks(&selection.new), |source| vec![source]);
+            let compared = Compared::new(&old, &new);
+            let is_renested = !compared.is_changed() && before.depths(&selection.old) != after.depths(&selection.new);
+            let note = if selection.is_moved { Some(MOVED) } else { is_renested.then_some("Nested differently") };
+            let sentences = if compared.is_changed() { sentences::changes((before.text, &old), (after.text, &new)) } else { Vec::new() };
+            let lines = Hunk { old: before.lines(&old), new: after.lines(&new) };
+            for &(_, index) in group {
+                let passage = &passages[index];
+                let DrawnPassage { own, blocks, is_whole } = drawn.passage(&asked[index]).unwrap_or_else(|| {
+                    let own: Vec<_> = sentences.iter().filter(|change| change.is_in(passage)).collect();
+                    let (written, changed) = if own.len() == sentences.len() {
+                        (write(&compared, passage, selection.is_cut, note), compared.is_changed() || note.is_some())
+                    } else if own.is_empty() {
+                        (write(&Compared::new(&new, &new), passage, selection.is_cut, note), note.is_some())
+                    } else {
+                        (write_sentences(&own, passage, note), true)
+                    };
+                    let html = if changed { drawn.lead(&asked[index]) } else { String::new() } + &written.html;
+                    let is_whole = changed && written.is_whole && own.len() == sentences.len();
+                    DrawnPassage { own: Excerpt { html, changed, ..Excerpt::default() }, blocks: lines.clone(), is_whole }
+                });
+                excerpts[index] = Excerpt { shown: if is_whole { self.to_blocks(&blocks) } else { Blocks::default() }, ..own };
+            }
+        }
+        excerpts
+    }
+
+    fn to_units(&self, Hunk { old, new }: &Hunk) -> RangePair {
+        let [before, after] = &self.offsets;
+        ((before.at(old.start), before.at(old.end)), (after.at(new.start), after.at(new.end)))
+    }
+
+    fn to_blocks(&self, lines: &Hunk) -> Blocks {
+        let (old, new) = self.to_units(lines);
+        Blocks { old: vec![old], new: vec![new] }
+    }
+}
+
+/// A diff as HTML.
+pub struct Written {
+    html: String,
+    /// Whether no change was cut out.
+    is_whole: bool,
+}
+
+fn write(compared: &Compared<'_>, passage: &Hunk, is_cut: (bool, bool), note: Option<&'static str>) -> Written {
+    let (all, start) = compared.pieces(passage);
+    let mut pieces = cut::shorten(&all, start, is_cut);
+    let is_whole = cut::is_whole(&all, &pieces);
+    pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
+    Written { html: html::write(&pieces), is_whole }
+}
+
+/// Writes each sentence on a line of its own, with the note after the last.
+fn write_sentences(changes: &[&sentences::SentenceChange<'_>], passage: &Hunk, note: Option<&'static str>) -> Written {
+    let shown = &changes[..changes.len().min(drawn::MAX_LINES)];
+    let note_at = |index: usize| note.filter(|_| index + 1 == shown.len());
+    let lines = shown.iter().enumerate().map(|(index, change)| write(&change.compared, passage, (false, false), note_at(index)).html);
+    Written { html: drawn::join(lines.collect(), changes.len() - shown.len()), is_whole: false }
 }

@@ -8,6 +8,7 @@ use crate::changes::diff;
 use crate::tree::{Block, Inline, InlineMark, Run, TextSpan};
 
 /// A word, a separator, or another inline element.
+#[derive(Clone)]
 pub struct Token<'t> {
     /// `None` for the gap between two blocks.
     pub run: Option<&'t Run<'t>>,

@@ -121,16 +121,17 @@ fn a_comparison_adds_one_drawing_only_to_a_change_that_is_wholly_understood() {
 }
 
 #[test]
-fn a_card_names_its_part_and_lists_the_other_changes() {
+fn a_card_names_its_part_and_each_changed_part_is_a_change_of_its_own() {
     let new = FLOW.replace("Suspend", "Warn").replace("  b --> c[Delete data];\n", "");
     let (relabelled, removed) = ("<del>Suspend</del><ins>Warn</ins> account", "<del>Delete data</del>, with its arrow");
-    for (quote, own, other) in [("b[Suspend account]", relabelled, removed), ("c[Delete data]", removed, relabelled)] {
-        let found = excerpt(&new, quote);
-        assert_eq!((found.html, found.nearby), (format!("<span class=\"part-name\">{own}</span>"), vec![other.to_owned()]));
+    for (quote, own) in [("b[Suspend account]", relabelled), ("c[Delete data]", removed)] {
+        assert_eq!(excerpt(&new, quote).html, format!("<span class=\"part-name\">{own}</span>"));
     }
     for quote in ["a{Paid?}", "We retry."] {
-        let found = excerpt(&new, quote);
-        assert_eq!((found.changed, found.nearby), (false, vec![format!("{relabelled}<br>{removed}")]));
+        assert!(!excerpt(&new, quote).changed);
     }
-    assert!(excerpt(&new.replace(" LR", " TD"), "a{Paid?}").html.contains("<ins>TD</ins>"), "any other change shows its source");
+    let listed: Vec<String> = render::list_changes(FLOW, &new, &[], &Targets::default()).into_iter().map(|change| change.html).collect();
+    assert_eq!(listed, [relabelled, removed].map(|part| format!("<span class=\"part-name\">{part}</span>")));
+    let turned = render::list_changes(FLOW, &new.replace(" LR", " TD"), &[], &Targets::default());
+    assert!(turned[0].html.contains("<ins>TD</ins>"), "any other change shows its source");
 }

@@ -23,10 +23,12 @@ fn an_unchanged_passage_is_marked_whatever_changed_in_other_blocks() {
 }
 
 #[test]
-fn changes_in_the_passage_and_beside_it_are_shown() {
+fn changes_in_the_passages_sentence_are_shown_and_those_of_other_sentences_are_not() {
     let (old, new) = ("Keys are in Redis. That is 4 GB.", "Keys are in Postgres. That is 4 GB.");
     assert_changed(old, new, "Keys are in Redis.", "Keys are in <del>Redis</del><ins>Postgres</ins>. That is 4 GB.");
-    assert_changed(old, new, "4 GB", "Keys are in <del>Redis</del><ins>Postgres</ins>. That is <mark>4 GB</mark>.");
+    assert_changed(old, new, "Keys", "<mark>Keys</mark> are in <del>Redis</del><ins>Postgres</ins>. That is 4 GB.");
+    assert_eq!(words(excerpt(old, new, "4 GB")), ("Keys are in Postgres. That is <mark>4 GB</mark>.".into(), false));
+    assert_changed(old, &new.replace('4', "9"), "4 GB", "That is <del>4</del><ins>9</ins> GB.");
     assert_changed(
         "# A\n\nIt is slow.",
         "# A\n\nNobody waits for long.",
@@ -70,15 +72,69 @@ fn a_moved_paragraph_item_or_row_says_so_and_the_others_do_not() {
 }
 
 #[test]
-fn a_new_block_beside_an_unchanged_passage_is_shown() {
-    let old = "# Keys\n\nFirst of all.\n\nKeys expire.\n\n# Next\n";
-    let with = |before: &str, after: &str| old.replace("Keys expire.", &format!("{before}Keys expire.{after}"));
-    assert_changed(old, &with("", "\n\nThat takes a day."), "expire", "Keys <mark>expire</mark>.<br><ins>That takes a day.</ins>");
-    assert_changed(old, &with("A job runs daily.\n\n", ""), "expire", "<ins>A job runs daily.</ins><br>Keys <mark>expire</mark>.");
-    assert_changed("- One goal\n- Another\n", "- One goal\n- More\n- Another\n", "goal", "One <mark>goal</mark><br><ins>More</ins>");
-    assert!(!excerpt(old, &with("", "\n\nThat takes a day."), "First").changed, "it is not beside the passage");
-    assert!(!excerpt(old, &with("", "\n\n# Costs\n\nNone."), "expire").changed, "it is in another section");
-    assert!(!excerpt(old, &old.replace("# Next", "Nothing else.\n\n# Next"), "Next").changed, "it ends the section before");
+fn a_new_block_beside_an_unchanged_passage_is_listed_but_is_not_its_change() {
+    let old = "# Keys
+
+Keys expire.
+
+# Next
+";
+    let new = old.replace(
+        "expire.",
+        "expire.
+
+That takes a day.",
+    );
+    assert!(!excerpt(old, &new, "expire").changed);
+    assert_eq!(listed(old, &new), ["Keys: <ins>That takes a day.</ins>"]);
+}
+
+fn listed(old: &str, new: &str) -> Vec<String> {
+    render::list_changes(old, new, &[], &Targets::default())
+        .into_iter()
+        .map(|change| format!("{}: {}", change.section, change.html))
+        .collect()
+}
+
+#[test]
+fn changes_are_listed_by_sentence_row_and_line() {
+    let old = "# A
+
+Keys are kept a day. Nobody reads them. We log all.
+
+# B
+
+| Fails | Code |
+|-|-|
+| Bank | 409 |
+
+```sh
+ls
+rm a
+```
+";
+    let new = old
+        .replace("a day. Nobody reads them.", "a week.")
+        .replace("all.", "all. It is cheap.")
+        .replace("409", "503")
+        .replace("rm a", "rm b");
+    let expected = [
+        "A: Keys are kept a <del>day</del><ins>week</ins>.",
+        "A: <del>Nobody reads them.</del>",
+        "A: <ins>It is cheap.</ins>",
+        "B: Bank · <del>409</del><ins>503</ins>",
+        "B: rm <del>a</del><ins>b</ins>",
+    ];
+    assert_eq!(listed(old, &new), expected);
+    assert_eq!(
+        listed(
+            "One goes
+here. Two.",
+            "One goes here.
+Two."
+        ),
+        [""; 0]
+    );
 }
 
 #[test]
@@ -113,9 +169,9 @@ fn rows_code_and_pictures_are_inline() {
 
 #[test]
 fn a_long_block_is_cut_to_the_passage_and_the_changes() {
-    let text = |size: &str| format!("{0}The passage. {0}It is {size} GB. {0}", "Filler goes on. ".repeat(50));
-    let html = excerpt(&text("4"), &text("12"), "The passage.").html;
-    assert!(html.contains("<mark>The passage.</mark>") && html.contains("<del>4</del><ins>12</ins>"), "{html}");
+    let text = |size: &str| format!("{0}The passage, {0}It is {size} GB, {0}", "Filler goes on, ".repeat(50));
+    let html = excerpt(&text("4"), &text("12"), "The passage").html;
+    assert!(html.contains("<mark>The passage</mark>") && html.contains("<del>4</del><ins>12</ins>"), "{html}");
     assert!(html.starts_with('…') && html.ends_with('…') && html.contains(" … ") && html.len() < 320, "{html}");
 }
 
@@ -148,6 +204,9 @@ proptest! {
     ) {
         let excerpts = render::excerpts(&old, &new, &ranges, &Targets::default());
         prop_assert_eq!(excerpts.len(), ranges.len());
+        for change in render::list_changes(&old, &new, &ranges, &Targets::default()) {
+ html::check_safe(&change.html)?;
+}
         for Excerpt { html, changed, .. } in excerpts {
             html::check_safe(&html)?;
             prop_assert!(["<h", "<p", "<div", "<t", "<img", " id=\"", " data-s", " data-b"].iter().all(|part| !html.contains(part)), "{}", html);

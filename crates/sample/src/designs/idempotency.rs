@@ -3,7 +3,7 @@
 use model::review::Verdict::{Approve, RequestChanges};
 
 use super::{blocking, days, hours, question, scene};
-use crate::Act::{Answer, Edit, PrepareMerge, Raise, Review, Send};
+use crate::Act::{Answer, AnswerWith, Edit, PrepareMerge, Raise, Review, Send};
 use crate::Who::{Jonas, Mira, Visitor};
 use crate::{Point, SampleDesign};
 
@@ -40,8 +40,8 @@ pub(super) const IDEMPOTENCY: SampleDesign = SampleDesign {
                     ("release[Release the key]", "ask[Ask the processor]"),
                 ]),
                 Answer(A_DAY, "Three days now."),
-                Answer(REDIS, "One commit covers both now."),
-                Answer(SWEEPER, "Yes. It now waits, then asks."),
+                AnswerWith(REDIS, "One commit covers both now.", &["transaction"]),
+                AnswerWith(SWEEPER, "Yes. It now waits, then asks.", &["two minutes", "processor", "Release"]),
                 Send(&[Visitor, Jonas]),
                 PrepareMerge(
                     "Every payment carries a key, stored in the transaction that books it. We chose the ledger’s database over Redis \

@@ -12,9 +12,8 @@ use db::locks::TeamLock;
 use model::account::{Caller, Membership};
 use model::home::{FIRST_ROWS, Home, HomeRow, MAX_ROWS, Section};
 use model::ids::ProposalId;
-use model::next_step::StepFacts;
+use model::next_step::{STUCK_AFTER, StepFacts};
 use model::role::Permission;
-use time::Duration;
 use uuid::Uuid;
 
 use self::row::Listed;
@@ -26,8 +25,8 @@ mod nudge;
 mod owner;
 mod row;
 
-/// A review in which nobody has taken a turn for this long is stuck. A weekend is shorter.
-const STUCK_AFTER: Duration = Duration::days(3);
+/// How long those who took part in a proposal are shown how it ended: longer than a holiday of two weeks.
+const ENDED_FOR: time::Duration = time::Duration::days(21);
 
 /// The log of decisions has the rest.
 const DECIDED_ROWS: i64 = 5;
@@ -51,7 +50,7 @@ impl Handle<GetHome> for Service {
         let (needing, (open, more_open), decided) = tokio::try_join!(
             db::home::list_needing(&self.db, scope),
             db::home::list_open(&self.db, scope, now - STUCK_AFTER, now),
-            db::home::list_decided(&self.db, Scope { limit: DECIDED_ROWS, ..scope }),
+            db::home::list_decided(&self.db, scope, DECIDED_ROWS, now - ENDED_FOR),
         )?;
         let (others, more_others) =
             if all_teams { db::home::list_open_in_teams(&self.db, scope, now - STUCK_AFTER, now).await? } else { Default::default() };

@@ -99,6 +99,7 @@ impl Handle<GetDecision> for Service {
             outcomes: row.outcomes,
             accepted_risks: self.list_risks(design, Some(version)).await?,
             assignees: db::decisions::list_people(&self.db, &assignees).await?,
+            awaited: self.load_awaited(&row.awaited).await?,
             exchanges,
             by: row.by,
             at: row.at,
@@ -130,7 +131,7 @@ impl Service {
                 anchor: Anchor::Detached,
                 original: edit.passage.quote.clone(),
                 replacement: edit.replacement.clone(),
-                words: None,
+                words: render::EditWords::read_stored(&edit.passage, &edit.replacement),
             };
             own.map(|(_, one)| edit(one)).collect()
         };

@@ -9,6 +9,7 @@ use model::ids::{AccountId, ProposalId};
 use model::next_step::StepFacts;
 use model::status::Status;
 
+use super::statuses::Standing;
 use crate::{Result, Service};
 
 /// One list reads no more live texts. The others count as edited until the next list, as a text with later edits almost always is.
@@ -55,7 +56,7 @@ impl Service {
         let (rows, standings) = (rows?, standings?);
         self.compare_with_revisions(&rows).await?;
         let mut rows: HashMap<ProposalId, StepRow> = rows.into_iter().map(|row| (row.proposal, row)).collect();
-        let progress = standings.into_iter().map(|(proposal, (status, obstacle))| {
+        let progress = standings.into_iter().map(|(proposal, Standing { status, obstacle, .. })| {
             let facts = rows.remove(&proposal).map(|row| StepFacts {
                 is_edited: self.edited_texts.get(&row).unwrap_or(true),
                 obstacle,

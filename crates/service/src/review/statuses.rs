@@ -19,14 +19,17 @@ const MAX_GATES: usize = 16;
 /// A filter would leave out a ready proposal whose gate it has not evaluated, so it evaluates more.
 const MAX_GATES_TO_FILTER: usize = 128;
 
-/// A result is used no longer, because a stamp misses what changes outside the team, such as the time or a suspension.
+/// A result is used no longer, because a stamp misses what changes outside the team, such as a suspension.
 const MAX_AGE: Duration = Duration::MINUTE;
 
 /// Far more than are approved and unmerged at one time. When it is reached, everything is forgotten.
 const MAX_REMEMBERED: usize = 20_000;
 
+/// Whether a proposal is ready, and what keeps its newest revision from the merge.
+type GateResult = (bool, Option<Obstacle>);
+
 /// What is known of a gate that was not evaluated.
-const UNAPPROVED: (bool, Option<Obstacle>) = (false, Some(Obstacle::Approval));
+const UNAPPROVED: GateResult = (false, Some(Obstacle::Approval));
 
 /// Whether each proposal was ready when its gate was last evaluated.
 #[derive(Default)]
@@ -38,7 +41,24 @@ struct Evaluated {
     obstacle: Option<Obstacle>,
     /// See [`db::statuses::StatusRow::stamp`].
     stamp: String,
-    at: OffsetDateTime,
+    /// When it must be evaluated again, although its stamp is the same.
+    until: OffsetDateTime,
+}
+
+/// Where a proposal stands in a list.
+#[derive(Clone, Copy)]
+pub(crate) struct Standing {
+    pub status: Status,
+    /// Whether the gate is met while a review is still awaited.
+    pub is_awaited: bool,
+    /// What keeps the newest revision from its merge.
+    pub obstacle: Option<Obstacle>,
+}
+
+impl Standing {
+    fn shown(self) -> Status {
+        self.status.shown(self.is_awaited)
+    }
 }
 
 impl Readiness {
@@ -60,27 +80,22 @@ impl Readiness {
 }
 
 impl Service {
-    /// Returns the status of each proposal that still exists. The caller has checked access.
+    /// Returns the status that pages show for each proposal that still exists. The caller has checked access.
     pub(crate) async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
-        Ok(self.standings(proposals).await?.into_iter().map(|(proposal, (status, _))| (proposal, status)).collect())
+        Ok(self.standings(proposals).await?.into_iter().map(|(proposal, standing)| (proposal, standing.shown())).collect())
     }
 
     /// Does the same for all that a list is filtered by.
     pub(crate) async fn statuses_to_filter(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
         let standings = self.standings_within(proposals, MAX_GATES_TO_FILTER).await?;
-        Ok(standings.into_iter().map(|(proposal, (status, _))| (proposal, status)).collect())
+        Ok(standings.into_iter().map(|(proposal, standing)| (proposal, standing.shown())).collect())
     }
 
-    /// Also returns what keeps each newest revision from its merge.
-    pub(crate) async fn standings(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (Status, Option<Obstacle>)>> {
+    pub(crate) async fn standings(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Standing>> {
         self.standings_within(proposals, MAX_GATES).await
     }
 
-    async fn standings_within(
-        &self,
-        proposals: &[ProposalId],
-        max_gates: usize,
-    ) -> Result<HashMap<ProposalId, (Status, Option<Obstacle>)>> {
+    async fn standings_within(&self, proposals: &[ProposalId], max_gates: usize) -> Result<HashMap<ProposalId, Standing>> {
         if proposals.is_empty() {
             return Ok(HashMap::new());
         }
@@ -89,8 +104,8 @@ impl Service {
         for row in &rows {
             let Some(stamp) = &row.stamp else { continue };
             let last = self.readiness.get(row.proposal);
-            if last.as_ref().is_none_or(|last| last.stamp != *stamp || now - last.at > MAX_AGE) {
-                outdated.push((last.map(|last| (last.stamp == *stamp, last.at)), row.proposal, stamp.clone()));
+            if last.as_ref().is_none_or(|last| last.stamp != *stamp || now >= last.until) {
+                outdated.push((last.map(|last| (last.stamp == *stamp, last.until)), row.proposal, stamp.clone()));
             }
         }
         // First those never evaluated, then those that changed, then the oldest.
@@ -101,55 +116,64 @@ impl Service {
             let ids: Vec<ProposalId> = batch.iter().map(|(_, proposal, _)| *proposal).collect();
             let results = self.evaluate_gates(&ids).await?;
             for (_, proposal, stamp) in batch {
-                let (ready, obstacle) = results.get(proposal).copied().unwrap_or(UNAPPROVED);
-                self.readiness.remember(*proposal, Evaluated { ready, obstacle, stamp: stamp.clone(), at: now });
+                let ((ready, obstacle), until) = results.get(proposal).copied().unwrap_or((UNAPPROVED, now + MAX_AGE));
+                self.readiness.remember(*proposal, Evaluated { ready, obstacle, stamp: stamp.clone(), until });
             }
         }
         let status = |row: db::statuses::StatusRow| {
             let last = self.readiness.get(row.proposal).filter(|_| row.stamp.is_some());
             let (ready, obstacle) = last.map_or(UNAPPROVED, |last| (last.ready, last.obstacle));
-            (row.proposal, (row.status.reviewed(ready, row.changes_requested), obstacle))
+            let status = row.status.reviewed(ready, row.changes_requested);
+            (row.proposal, Standing { status, is_awaited: status == Status::Ready && row.is_awaited, obstacle })
         };
         Ok(rows.into_iter().map(status).collect())
     }
 
     /// Adds what their reviews have come to.
     pub(crate) async fn with_statuses(&self, mut proposals: Vec<ProposalSummary>) -> Result<Vec<ProposalSummary>> {
-        self.refine(proposals.iter_mut().map(|proposal| (proposal.id, &mut proposal.status)).collect()).await?;
+        self.refine(proposals.iter_mut().map(|proposal| (proposal.id, &mut proposal.status, &mut proposal.awaited)).collect()).await?;
         Ok(proposals)
     }
 
     /// Does the same for each design's current proposal.
     pub(crate) async fn add_statuses(&self, designs: &mut [DesignSummary]) -> Result<()> {
         let current = designs.iter_mut().filter_map(|design| design.current.as_mut());
-        self.refine(current.map(|proposal| (proposal.id, &mut proposal.status)).collect()).await
+        self.refine(current.map(|proposal| (proposal.id, &mut proposal.status, &mut proposal.awaited)).collect()).await
     }
 
     /// Does the same for each card's open proposal.
     pub(crate) async fn cards_with_statuses(&self, mut cards: Vec<DesignCard>) -> Result<Vec<DesignCard>> {
-        self.refine(cards.iter_mut().filter_map(|card| card.status.as_mut()).map(|(id, status)| (*id, status)).collect()).await?;
+        let open = cards.iter_mut().filter_map(|card| card.status.as_mut().map(|(id, status)| (*id, status, &mut card.awaited)));
+        self.refine(open.collect()).await?;
         Ok(cards)
     }
 
-    async fn refine(&self, mut listed: Vec<(ProposalId, &mut Status)>) -> Result<()> {
-        listed.retain(|(_, status)| **status == Status::InReview);
-        let ids: Vec<ProposalId> = listed.iter().map(|(id, _)| *id).collect();
-        let found = self.statuses(&ids).await?;
-        for (id, status) in listed {
-            *status = found.get(&id).copied().unwrap_or(*status);
+    async fn refine(&self, mut listed: Vec<(ProposalId, &mut Status, &mut bool)>) -> Result<()> {
+        listed.retain(|(_, status, _)| **status == Status::InReview);
+        let ids: Vec<ProposalId> = listed.iter().map(|(id, ..)| *id).collect();
+        let found = self.standings(&ids).await?;
+        for (id, status, is_awaited) in listed {
+            if let Some(standing) = found.get(&id) {
+                (*status, *is_awaited) = (standing.status, standing.is_awaited);
+            }
         }
         Ok(())
     }
 
-    /// Decides as each proposal's own page does.
-    async fn evaluate_gates(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (bool, Option<Obstacle>)>> {
-        let revised = self.load_revised(proposals).await?;
+    /// Decides as each proposal's own page does. A result ends with the time for comments, and at once if it rests on a slow room.
+    async fn evaluate_gates(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (GateResult, OffsetDateTime)>> {
+        let (revised, now) = (self.load_revised(proposals).await?, self.clock.now());
         let candidates: Vec<_> = revised.iter().map(|(context, newest)| Candidate::as_revised(context, newest)).collect();
-        let inputs = load_gate_inputs(&mut *self.db.acquire().await?, &candidates, self.clock.now()).await?;
+        let inputs = load_gate_inputs(&mut *self.db.acquire().await?, &candidates, now).await?;
         let mut results = HashMap::new();
         for (context, newest) in &revised {
-            let Some(obstacle) = inputs.get(&context.proposal).map(|input| input.gate().obstacle()) else { continue };
-            results.insert(context.proposal, (obstacle.is_none() && !self.is_edited(context, newest).await?, obstacle));
+            let Some(gate) = inputs.get(&context.proposal).map(super::gate_input::GateInput::gate) else { continue };
+            let obstacle = gate.obstacle();
+            let is_edited = if obstacle.is_none() { self.read_edited(context, newest).await? } else { Some(false) };
+            let ends =
+                gate.requirements.iter().filter(|one| !one.passes()).filter_map(|one| one.until).chain(is_edited.is_none().then_some(now));
+            results
+                .insert(context.proposal, ((obstacle.is_none() && is_edited == Some(false), obstacle), ends.fold(now + MAX_AGE, Ord::min)));
         }
         Ok(results)
     }

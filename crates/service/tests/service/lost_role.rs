@@ -141,7 +141,9 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     ask_about_passage: api::debates::AskAboutPassage { team: SLUG.into(), number: 1, version: 1, from: 2, to: 8, body: "Why?".into() },
         after scene.merged();
     draft_reply: DraftReply { id: None, thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
-    answer_point: AnswerPoint { id: None, thread: scene.id("threads").await, outcome: Outcome::Done, body: String::new(), shared: false }, after scene.own_thread();
+    answer_point: AnswerPoint::new(scene.id("threads").await, Outcome::Done, ""), after scene.own_thread();
+    choose_changes: api::threads::ChooseChanges { thread: scene.id("threads").await, choice: model::thread::ChangeChoice::default() },
+        after scene.own_done();
     conclude_point: ConcludePoint { thread: scene.id("threads").await, outcome: Outcome::Parked, body: String::new(), to: None, due: None },
         after scene.own_thread();
     edit_comment: EditComment { comment: scene.id("comments").await, body: "How?".into() }, after scene.own_thread();
@@ -159,7 +161,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     };
     accept_suggestion: AcceptSuggestion { thread: scene.id("threads").await, edition: 1 }, after scene.own_suggestion();
     accept_all_suggestions: AcceptAllSuggestions { proposal: scene.proposal }, after scene.own_suggestion();
-    reject_suggestion: RejectSuggestion { thread: scene.id("threads").await, edition: 1 }, after scene.own_suggestion();
+    reject_suggestion: RejectSuggestion { thread: scene.id("threads").await, edition: 1, reason: String::new() }, after scene.own_suggestion();
     move_suggestion_to_drafts: MoveSuggestionToDrafts { thread: scene.id("threads").await }, after scene.own_suggestion();
 
     answer_finding: answer(&scene.world, scene.proposal).await, after scene.world.write(&scene.world.ada, scene.proposal, &shop());

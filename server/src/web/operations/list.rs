@@ -285,6 +285,8 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::templates::ListTeamTemplates>(),
     Entry::of::<api::templates::SaveTemplate>(),
     Entry::of::<api::threads::AnswerPoint>(),
+    Entry::of::<api::threads::OfferChanges>(),
+    Entry::of::<api::threads::ChooseChanges>(),
     Entry::of::<api::threads::ConcludePoint>(),
     Entry::of::<api::threads::AnswerThread>(),
     Entry::of::<api::threads::AssignThread>(),

@@ -206,6 +206,8 @@ fn threads() -> Vec<Row> {
         function("threads/answer_point", Write, "invalid body", |ids| {
             form(&[("thread", &ids.thread), ("outcome", "wont_do"), ("body", "")])
         }),
+        function("threads/offer_changes", Write, "done", |ids| form(&[("thread", &ids.thread)])),
+        function("threads/choose_changes", Write, "conflict already-sent", |ids| form(&[("thread", &ids.thread)])),
         function("threads/conclude", Discuss, "invalid outcome", |ids| form(&[("thread", &ids.thread), ("outcome", "done")])),
         function("threads/conclude", Write, "invalid to", |ids| form(&[("thread", &ids.thread), ("outcome", "follow_up")])),
         function("threads/start", Discuss, "conflict not-open", |ids| {

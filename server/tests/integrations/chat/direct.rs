@@ -28,7 +28,7 @@ async fn a_bot_quotes_a_review_and_a_decision_to_the_author(db: PgPool) {
     let thread = fixture.start_thread(&fixture.bo, proposal, "once", Kind::Blocking).await;
     fixture.review(&fixture.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     let review = format!(
-        "Bo requests changes. You have 1 point to answer, and it is blocking.\n\n**Bo** `Requests changes`\n\n> once\n\n\
+        "Bo requests changes. You have 1 comment to answer, and it is blocking.\n\n**Bo** `Requests changes`\n\n> once\n\n\
          `Blocking` Why? [Answer](/teams/payments/designs/1/read?thread={thread})"
     );
     assert_eq!(told().await, review);

@@ -29,13 +29,13 @@ async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
     scene.judge(cy, 1, Verdict::Approve, "Clear, and the numbers match. Go ahead.").await;
     let [reviews] = scene.mails().await;
     let parts = [
-        "Bo requests changes. Cy approves.\nYou have 4 points to answer, and 1 is blocking.\n\nAnswer the points:",
+        "Bo requests changes. Cy approves.\nYou have 4 comments to answer, and 1 is blocking.\n\nAnswer the comments:",
         "Bo [Requests changes]",
         "• the contract in the letter of the bank <https://bank.example/letter> caps",
         "> Every payment is written twice.\n[Blocking] After a timeout the customer pays twice. Answer <",
         &format!("/designs/1/read?thread={twice}>"),
         "that are older?",
-        "1 more point from Bo",
+        "1 more comment from Bo",
         "Cy [Approves]\n\nClear",
         "[Nit] Say which",
         "You get this because you wrote this design.",
@@ -44,12 +44,12 @@ async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
 
     scene.write(ada, scene.proposal, &format!("{TEXT}\nA timeout is looked up.\n")).await;
     for (thread, outcome, body) in [(twice, Outcome::Done, "We look it up first."), (table, Outcome::WontDo, "They expire in May.")] {
-        scene.service.call(ada, AnswerPoint { id: None, thread, outcome, body: body.into(), shared: false }).await.unwrap();
+        scene.service.call(ada, AnswerPoint::new(thread, outcome, body)).await.unwrap();
     }
     scene.ask("Timeouts are handled now.").await;
     scene.service.call(ada, RenameDesign { team: SLUG.into(), number: 1, title: "The ledger".into() }).await.unwrap();
     let [again, other] = scene.mails().await;
-    assert_says(&again, &["answered 2 of your points", "handled now.", "[Done] We look it up first.", "in May."], &["good key"]);
+    assert_says(&again, &["answered 2 of your comments", "handled now.", "[Done] We look it up first.", "in May."], &["good key"]);
     assert_says(&other, &["handled now."], &["in May."]);
     assert_eq!([request.header("Subject"), again.header("Subject")], ["D-1 Ledger", "Re: D-1 Ledger"]);
     assert_eq!(again.header("In-Reply-To"), request.header("Message-ID"));

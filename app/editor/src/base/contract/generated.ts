@@ -165,6 +165,14 @@ export type BlockRange = {
 /** Some blocks of the two texts of a comparison, as UTF-16 ranges. */
 export type Blocks = { old: Array<[number, number]>; new: Array<[number, number]> };
 
+/** The line under a proposal's title. */
+export type Byline = {
+  /** "By Mira and Theo", "Jonas requested changes" and "Approved by Fay", as far as each is so. */
+  facts: Array<string>;
+  /** "Waiting for Jonas". */
+  waiting: string | null;
+};
+
 /** A person or group that could be asked to review a proposal. */
 export type Candidate = {
   who: Party;
@@ -270,6 +278,8 @@ export type CurrentProposal = {
   number: number;
   title: string;
   status: Status;
+  /** Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready. */
+  awaited: boolean;
 };
 
 /** A date in the team's time zone. */
@@ -299,6 +309,8 @@ export type DesignCard = {
   /** Set if it came with an archive. */
   imported?: ImportFacts | null;
   moved_to?: ForeignDesign | null;
+  /** Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready. */
+  awaited: boolean;
 };
 
 /** A numbered document of a team. */
@@ -957,6 +969,12 @@ export type ProposalPage = {
   moved_edits: [number, number] | null;
   /** The number of the proposal to which this one's merge moved the later edits, which its editor still shows. */
   rest: number | null;
+  /** The asked reviewers whose verdict is still awaited. */
+  awaited: Array<Person>;
+  /** Empty unless the proposal is open. */
+  byline: Byline;
+  /** Who has asked the caller to take a look, until the caller has written or commented. */
+  look_from: Person | null;
 };
 
 /** The pictures of a proposal's live text. */
@@ -1582,6 +1600,7 @@ export type TextEvent =
   | { "draft-moved": { top: number } }
   | { paused: Record<symbol, never> }
   | { "first-edit": Record<symbol, never> }
+  | { edited: { thread: ThreadId; edits: Array<[string, string]> } }
   | { heading: { anchor: string } }
   | { scrolled: { offset: number } }
   | { changes: { changes: Array<TextChange> } }
@@ -1620,6 +1639,8 @@ export type Thread = {
   in_review: ReviewPart | null;
   /** The name of the box, arrow, message or diagram that the quote is the source of. */
   part: string | null;
+  /** Counts the published threads of its proposal, and is the same for everybody. `None` until the thread is published. */
+  number: number | null;
 };
 
 /** A discussion anchored to text. */

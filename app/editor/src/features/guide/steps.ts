@@ -29,7 +29,7 @@ export function listSteps(visit: Visit, review: Review, memory: Memory): Step[] 
   const steps: Step[] = [
     {
       name: "check",
-      title: "Check your three answered points",
+      title: "Check your three answered comments",
       state: stateOf(review.points > 0 && review.checked === review.points, isOver || review.points === 0),
       ...(detour ?? switchBack ?? advisePoints()),
     },
@@ -103,7 +103,7 @@ function adviseWhy(visit: Visit, { state }: Review): Advice {
     return { hint: "Accepted designs have them in the margin.", link: { label: "Choose one", href: `/teams/${visit.slug}/decisions` } };
   if (!isOnDesign(visit)) return wayBack(visit);
   return {
-    hint: "Your points now stand in the margin. Click one.",
+    hint: "Your comments now stand in the margin. Click one.",
     shortcut: { label: "Show one", presses: "button.margin-line:not([hidden])" },
   };
 }

@@ -18,10 +18,10 @@ export function nextPoint(agenda: readonly AgendaPoint[], current: string | null
   return later.find(({ outcome }) => outcome === null || outcome === "parked") ?? earlier.find(({ outcome }) => outcome === null);
 }
 
-/** Returns "point 1 of 3", or null if the thread is not on the agenda. */
+/** Returns "comment 1 of 3", or null if the thread is not on the agenda. */
 export function describePoint(agenda: readonly AgendaPoint[], thread: string | null): string | null {
   const at = agenda.findIndex(({ id }) => id === thread);
-  return at < 0 ? null : `point ${at + 1} of ${agenda.length}`;
+  return at < 0 ? null : `comment ${at + 1} of ${agenda.length}`;
 }
 
 export class Agenda {
@@ -41,7 +41,8 @@ export class Agenda {
   readonly show = onlyChanges(({ agenda, active }: { agenda: AgendaPoint[]; active: string | null }): void => {
     const at = agenda.findIndex(({ id }) => id === active);
     const left = agenda.filter(({ outcome }) => outcome === null).length;
-    const state = agenda.length === 0 ? "no open points" : left === 0 ? "every point has an outcome" : `${left} of ${agenda.length} left`;
+    const state =
+      agenda.length === 0 ? "no open comments" : left === 0 ? "every comment has an outcome" : `${left} of ${agenda.length} left`;
     this.#heading.textContent = `Agenda · ${describePoint(agenda, active) ?? state}`;
     const hadFocus = this.#list.contains(document.activeElement);
     this.#list.replaceChildren(...agenda.map((point, index) => this.#createRow(point, index, index === at)));

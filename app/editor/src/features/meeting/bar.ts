@@ -17,7 +17,7 @@ export interface BarState {
   /** How many more are here than `people` lists. */
   unlisted: number;
   following: number;
-  /** Such as "point 1 of 3", while one of the agenda's points is open. */
+  /** Such as "comment 1 of 3", while one of the agenda's points is open. */
   point: string | null;
 }
 

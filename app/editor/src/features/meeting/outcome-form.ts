@@ -41,7 +41,7 @@ export class OutcomeForm {
     followUp.ariaExpanded = "false";
     const buttons = createEl("div", "line");
     buttons.append(settled, risk, mayAssign ? followUp : "", createButton("button quiet compact meeting-next", "Next", onNext));
-    this.element.ariaLabel = "Conclude this point";
+    this.element.ariaLabel = "Conclude this comment";
     this.element.append(labelled("Outcome", this.#words), buttons, this.#followUp.element, this.#error);
     this.element.addEventListener("submit", (event) => {
       event.preventDefault();

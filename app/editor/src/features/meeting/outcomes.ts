@@ -67,7 +67,7 @@ export class Outcomes {
     this.#wantsFocus = next !== undefined;
     this.#onAdvance(next?.id ?? null);
     if (next) return;
-    announce("That was the last point.");
+    announce("That was the last comment.");
     focusInPlace(document.querySelector<HTMLElement>(".audience > :last-child"));
   }
 }

@@ -27,7 +27,7 @@ export function designItem(
   at = design.changed,
 ): PaletteItem & { design: DesignFacts } {
   const href = designUrl(slug, design.number);
-  const status = stateLabel({ state: design.closed_as ?? design.state }, design.current?.status);
+  const status = stateLabel({ state: design.closed_as ?? design.state }, design.current?.awaited ? "in_review" : design.current?.status);
   return {
     id: href,
     group: "Designs",

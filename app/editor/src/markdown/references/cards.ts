@@ -70,8 +70,8 @@ export function stateLabel({ state, archived = false }: { state: DesignState | C
 }
 
 /** Returns the status label of the newest open proposal, or null if there is none. */
-export function proposalLabel({ proposal, status }: Pick<DesignCard, "proposal" | "status">): string | null {
-  return proposal && toLabel(status?.[1] ?? proposal[1]);
+export function proposalLabel({ proposal, status, awaited }: Pick<DesignCard, "proposal" | "status" | "awaited">): string | null {
+  return proposal && toLabel(awaited ? proposal[1] : (status?.[1] ?? proposal[1]));
 }
 
 function toLabel(word: string): string {

@@ -62,7 +62,7 @@ const TONES: Readonly<Record<string, string>> = { "In review": "warning", "Chang
 
 function renderCard(name: string, card: DesignCard, place: HTMLElement): void {
   place.className = "design-card";
-  const label = card.moved_to ? `Moved to ${fullDesignName(card.moved_to)}` : stateLabel(card, card.status?.[1]);
+  const label = card.moved_to ? `Moved to ${fullDesignName(card.moved_to)}` : stateLabel(card, card.awaited ? "in_review" : card.status?.[1]);
   const head = place.appendChild(createEl("p", "line"));
   head.append(createEl("span", "muted small", name), badge(label, TONES[label] ?? ""));
   place.append(createEl("p", "title", card.title));

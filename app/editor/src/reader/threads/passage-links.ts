@@ -13,7 +13,7 @@ const INNER_BLOCK = ":scope > :is(ul, ol, p, pre, div, blockquote, .block)";
 /** Enough to tell two passages of one paragraph apart. */
 const QUOTED_WORDS = 8;
 
-const KINDS: Readonly<Record<string, string>> = { blocking: "Blocking point", suggestion: "Suggestion", nit: "Nit" };
+const KINDS: Readonly<Record<string, string>> = { blocking: "Blocking comment", suggestion: "Suggestion", nit: "Nit" };
 
 export class PassageLinks {
   readonly #links = new Map<string, HTMLElement>();

@@ -47,6 +47,7 @@ pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl I
                 let other = thread.drafted_answer().filter(|answer| !answer.mine).map(|answer| format!("{} · ", answer.by.name));
                 format!("{}{} · not sent", other.unwrap_or_default(), outcome.label())
             }
+            (PointState::Waiting, _) => format!("Waiting for {}", thread.started_by().map_or("", |by| by.name.as_str())),
             (_, Some(SuggestionState::Accepted)) => "Accepted".into(),
             (_, Some(SuggestionState::Rejected)) => "Rejected".into(),
             (_, Some(SuggestionState::Withdrawn)) => "Withdrawn".into(),

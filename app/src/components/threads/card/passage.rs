@@ -1,15 +1,12 @@
-//! A thread's passage on its card: what became of it, or else its quote.
+//! A thread's passage on its card: what became of it, or else its quote, and the other changes that its answer carries.
 
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::outline::unseen::section_name;
-use model::thread::{OtherChanges, Thread, text_to_compare};
+use model::thread::{CarriedChange, Comment, Outcome, Thread};
 
+use super::picker::ChangePicker;
 use super::state::{Card, Passage};
 use crate::components::threads::margin::MarginState;
-
-/// Where a linked section comes to stand, in px from the window's top.
-const SECTION_TOP: i32 = 96;
 
 #[component]
 pub(super) fn ThreadPassage(thread: Memo<Thread>) -> impl IntoView {
@@ -50,35 +47,33 @@ fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
     }
 }
 
-/// What changed apart from the passage, because a point is often answered elsewhere.
+/// The changes that the answer carries. Until its writer has sent the answer, their open card lets them alter the choice.
 #[component]
-pub(super) fn ChangesAround() -> impl IntoView {
-    let (margin, card) = (expect_context::<MarginState>(), expect_context::<Card>());
-    let others = Memo::new(move |_| card.read().others.clone());
-    let link = move |(nth, (heading, from)): (usize, (String, u32))| {
-        let show = move |_| {
-            margin.position.show(
-                text_to_compare(margin.shown.get_untracked().to, margin.newest_revision.get_untracked()),
-                from,
-                SECTION_TOP,
-            );
-        };
-        match nth {
-            OtherChanges::MAX_SECTIONS => " and more".into_any(),
-            _ => view! { {if nth == 0 { ": " } else { ", " }} <button type="button" on:click=show>{section_name(&heading)}</button> }
-                .into_any(),
+pub(super) fn CarriedChanges(thread: Memo<Thread>) -> impl IntoView {
+    let card = expect_context::<Card>();
+    let is_own_done = |answer: &Comment| answer.mine && !answer.is_provisional && answer.outcome == Some(Outcome::Done);
+    let may_alter = Memo::new(move |_| card.read().is_active && thread.read().drafted_answer().is_some_and(is_own_done));
+    let carried = Memo::new(move |_| card.read().carried.clone());
+    move || {
+        if may_alter.get() {
+            return view! { <ChangePicker thread=thread.read_untracked().id is_given=true/> }.into_any();
         }
-    };
-    move || match others.get() {
-        OtherChanges::Nearby(heading, blocks) => {
-            let blocks = blocks.into_iter().map(|html| view! { <p inner_html=html></p> }).collect_view();
-            view! { <div class="excerpt nearby-changes"><strong>{format!("Changed in {}", section_name(&heading))}</strong> {blocks}</div> }
-                .into_any()
-        }
-        OtherChanges::Elsewhere(sections) => {
-            view! { <p class="changed-elsewhere">"Changed elsewhere" {sections.into_iter().enumerate().map(link).collect_view()}</p> }
-                .into_any()
-        }
-        OtherChanges::Unsaid | OtherChanges::Nothing => ().into_any(),
+        let (carried, mut above) = (carried.get(), String::new());
+        let notes = [(CarriedChange::Undone, "undone since"), (CarriedChange::Later, "made after this revision")].map(|(fate, words)| {
+            let count = carried.iter().filter(|change| **change == fate).count();
+            let subject =
+                if count == 1 { "A change of this answer was".to_owned() } else { format!("{count} changes of this answer were") };
+            (count > 0).then(|| view! { <p class="thread-note">{format!("{subject} {words}.")}</p> })
+        });
+        let shown = carried.iter().filter_map(|change| {
+            let CarriedChange::Shown { section, html } = change else { return None };
+            let heading = (*section != above).then(|| view! { <strong>{spell_out(section)}</strong> });
+            above.clone_from(section);
+            Some(view! { {heading} <p inner_html=html.clone()></p> })
+        });
+        let shown = shown.collect_view();
+        (!carried.is_empty())
+            .then(|| view! { <div class="excerpt carried-changes" role="group" aria-label="Changes of this answer">{shown} {notes}</div> })
+            .into_any()
     }
 }

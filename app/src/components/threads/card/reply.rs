@@ -37,7 +37,7 @@ impl ReplyBoxState {
 #[component]
 pub(super) fn ReplyBox(
     thread: Memo<Thread>,
-    /// Whether a stored draft was found.
+    /// Whether the box opens by itself, for a stored draft or because the thread waits for the user's reply.
     has_reply: RwSignal<bool>,
 ) -> impl IntoView {
     let fold = ReplyBoxState { element: NodeRef::new(), open: RwSignal::new(false), restored: StoredValue::new(false) };
@@ -76,6 +76,10 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
             fold.close();
         }
     };
+    // Otherwise a reply after the verdict would begin another review, which nobody waits for.
+    let joins_review = move || {
+        margin.user.is_reviewer.get() && (margin.user.is_awaited.get() || margin.threads.with(|all| all.iter().any(Thread::has_drafts)))
+    };
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
         post(false);
@@ -107,11 +111,11 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
                 ></textarea>
             </CommentField>
             <div class="line" data-posts="">
-                <Show when=move || margin.user.is_reviewer.get()>
+                <Show when=joins_review>
                     <button type="button" class="button soft compact" data-usual="" on:click=move |_| post(true)>"Add to my review"</button>
                 </Show>
-                <button class=move || if margin.user.is_reviewer.get() { "button quiet compact" } else { "button soft compact" }>
-                    {move || if margin.user.is_reviewer.get() { "Reply now" } else { "Reply" }}
+                <button class=move || if joins_review() { "button quiet compact" } else { "button soft compact" }>
+                    {move || if joins_review() { "Reply now" } else { "Reply" }}
                 </button>
             </div>
         </form>

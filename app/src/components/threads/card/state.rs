@@ -8,7 +8,8 @@ use model::outgoing::Outgoing;
 use model::rail::{ThreadFilter, find_place};
 use model::revision::ComparisonSide;
 use model::sentence::say_stored_date;
-use model::thread::{Anchor, OtherChanges, Outcome, PointState, Round, Thread};
+use model::suggestion::SuggestionState;
+use model::thread::{Anchor, CarriedChange, OtherChanges, Outcome, PointDiff, PointState, Round, Thread};
 
 use crate::components::threads::margin::MarginState;
 
@@ -20,7 +21,7 @@ pub struct CardState {
     pub passage: Passage,
     /// What became of the passage, as HTML.
     pub diff: Option<String>,
-    pub others: OtherChanges,
+    pub carried: Vec<CarriedChange>,
     /// A class and a sentence.
     pub status: Option<(&'static str, String)>,
     pub user: CardUser,
@@ -92,26 +93,30 @@ impl<'a> CardSource<'a> {
         let (point, is_active, diffs) =
             (thread.point_state(self.round), self.active == Some(thread.id), self.margin.diffs.read_untracked());
         let diff = diffs.iter().find(|diff| diff.thread == thread.id);
+        // The text no longer shows a rejected suggestion, so its card shows the sentence.
+        let is_rejected = thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Rejected);
         let mut acts = self.outbox.iter().filter(|act| act.thread() == thread.id);
         let same = before.map(|before| before.thread.clone()).filter(|before| before.reads_like(thread));
         CardState {
             thread: same.unwrap_or_else(|| Arc::new(thread.clone())),
             point,
             passage: self.passage_of(thread),
-            diff: diff.filter(|diff| diff.changed && point != PointState::Settled).map(|diff| diff.html.clone()),
+            diff: diff
+                .filter(|diff| (diff.changed && thread.suggestion.is_none() || is_rejected) && point != PointState::Settled)
+                .map(|diff| diff.html.clone()),
             status: self.status_of(
                 thread,
                 point,
-                point == PointState::ToCheck && diff.is_some_and(|diff| diff.others == OtherChanges::Nothing),
+                diff.filter(|_| point == PointState::ToCheck && thread.suggestion.is_none() && !thread.waits_for_reply()),
             ),
-            others: diff
-                .filter(|_| matches!(point, PointState::ToCheck | PointState::Drafted(Outcome::Done | Outcome::NotYet)))
-                .map(|diff| diff.others.clone())
-                .unwrap_or_default(),
+            carried: diff.filter(|_| point != PointState::Settled).map(|diff| diff.carried.clone()).unwrap_or_default(),
             user: self.user,
             failed_acts: acts.clone().filter(|act| act.failure.is_some()).count(),
             is_active,
-            is_folded: self.folds && !is_active && matches!(point, PointState::Settled | PointState::Drafted(_)),
+            is_folded: self.folds
+                && !is_active
+                && (matches!(point, PointState::Settled | PointState::Drafted(_))
+                    || (point == PointState::Waiting && thread.waits_for_reply())),
             is_unconfirmed: acts.any(|act| act.failure.is_none()) || thread.comments.iter().any(|comment| comment.is_provisional),
         }
     }
@@ -135,7 +140,11 @@ impl<'a> CardSource<'a> {
     }
 
     /// Says who resolved a thread or has to answer. Whoever checks a point is told if it has no answer, and if the whole text is the same.
-    fn status_of(&self, thread: &Thread, point: PointState, is_unchanged: bool) -> Option<(&'static str, String)> {
+    fn status_of(&self, thread: &Thread, point: PointState, checked: Option<&PointDiff>) -> Option<(&'static str, String)> {
+        let is_unchanged = checked.is_some_and(|diff| diff.others == OtherChanges::Nothing);
+        let shows_nothing = checked.is_some_and(|diff| !diff.changed && diff.carried.is_empty());
+        let done = thread.comments.iter().rfind(|comment| !comment.draft && comment.outcome.is_some());
+        let done = done.filter(|answer| shows_nothing && answer.outcome == Some(Outcome::Done));
         Some(match thread {
             Thread { resolved: Some(resolved), .. } if is_unchanged => {
                 ("point-flag", format!("Resolved by {}, text unchanged", resolved.by.name))
@@ -145,6 +154,9 @@ impl<'a> CardSource<'a> {
             }
             _ if is_unchanged => ("thread-status", "Text unchanged".to_owned()),
             Thread { resolved: Some(resolved), .. } => ("thread-status", format!("Resolved by {}", resolved.by.name)),
+            _ if let Some(done) = done => {
+                ("thread-status", format!("This passage is unchanged, and {} named no other change.", done.by.name))
+            }
             Thread { assignee: Some(to), due: Some(due), .. } => {
                 ("thread-status", format!("Follow-up for {}, due {}", to.name, say_stored_date(due)))
             }

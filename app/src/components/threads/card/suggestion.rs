@@ -2,13 +2,14 @@
 
 use api::suggestions::{AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion};
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::suggestion::{Suggestion, SuggestionState};
 use model::thread::{Anchor, Thread};
 
 use super::actions::{advance, key_if_active};
 use super::state::Card;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Avatar, Call, CallError, CallForm, suggested_edits, via_token};
+use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, suggested_edits, via_token};
 
 /// The part of the card above its comments.
 #[component]
@@ -21,6 +22,8 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
         view! { <Avatar person=by.clone() size="small"/> <strong>{if mine { "You".to_owned() } else { by.name }}</strong> {via_token(by.via)} }
     });
     let edits = move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggested_edits(&suggestion.edits)));
+    let card = expect_context::<Card>();
+    let sentence = Memo::new(move |_| card.read().diff.clone());
     let show = move |_| margin.show_passage(thread.with_untracked(|thread| thread.id));
     view! {
         <div class="comment-head">
@@ -28,8 +31,10 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
             <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Not sent"</span></Show>
         </div>
         <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
+            {move || thread.read().part.as_deref().map(|part| view! { <span class="suggested-edit part-name">{spell_out(part)}</span> })}
             {edits}
         </button>
+        {move || sentence.get().map(|html| view! { <div class="excerpt point-diff" role="group" aria-label="The text now" inner_html=html></div> })}
         <SuggestionActions thread suggestion fits=Signal::derive(fits)/>
     }
     .into_any()
@@ -54,8 +59,12 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
     let (margin, card) = (expect_context::<MarginState>(), expect_context::<Card>());
     let (accept, reject, keep) = (Call::<AcceptSuggestion>::new(), Call::<RejectSuggestion>::new(), Call::<MoveSuggestionToDrafts>::new());
     let thread_id = thread.with_untracked(|thread| thread.id);
+    let reason = FieldDraft::new(format!("answer {thread_id}"), String::new());
     Effect::new(move |_| {
         let is_accepted = matches!(accept.value().get(), Some(Ok(())));
+        if is_accepted || matches!(reject.value().get(), Some(Ok(()))) {
+            reason.discard();
+        }
         if is_accepted {
             margin.suggestion_accepted.notify();
         }
@@ -82,6 +91,15 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
     let is_fresh = move || thread.with(|thread| thread.comments.is_empty() && thread.in_review.is_none());
     view! {
         <Show when=move || open() && is_published() && (card.read().user.may_write || mine())>
+            <Show when=move || !mine() && card.read().is_active>
+                <input
+                    class="input"
+                    aria-label="Reason for rejecting"
+                    placeholder="Reason, if you reject it"
+                    prop:value=reason.text
+                    on:input=move |event| reason.on_input(event)
+                />
+            </Show>
             <div class="line suggestion-buttons">
                 <Show when=move || card.read().user.may_write>
                     <CallForm to=accept>
@@ -93,6 +111,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
                 <CallForm to=reject>
                     <input type="hidden" name="thread" value=id/>
                     <input type="hidden" name="edition" value=edition/>
+                    <input type="hidden" name="reason" value=reason.text/>
                     <button class="button compact" disabled=busy>{move || if mine() { "Withdraw" } else { "Reject" }}</button>
                 </CallForm>
                 <Show when=move || mine() && is_fresh() && card.read().user.is_reviewer>

@@ -21,6 +21,11 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let margin = expect_context::<MarginState>();
     let (has_reply, is_asked) = (RwSignal::new(false), RwSignal::new(false));
     on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
+    Effect::new(move || {
+        if is_active.get() && state.get() == PointState::ToCheck && thread.read().waits_for_reply() {
+            has_reply.set(true);
+        }
+    });
     let has_buttons = Memo::new(move |_| match state.get() {
         PointState::ToCheck => true,
         state if thread.with(|thread| takes_answer(thread, state)) => margin.user.is_editor.get() && margin.round.get().sent.is_some(),
@@ -40,7 +45,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
             <button
                 type="button"
                 class="button quiet square compact thread-more"
-                aria-label="More about this point"
+                aria-label="More about this comment"
                 aria-expanded=move || is_asked.get().to_string()
                 on:click=move |_| is_asked.update(|asked| *asked = !*asked)
             >
@@ -70,6 +75,7 @@ fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let (id, resolve) = (thread.with_untracked(|thread| thread.id), Call::<ResolveThread>::new());
     let resolved = move || thread.with(|thread| thread.resolved.is_some());
+    let is_starter = move || margin.round.get().sent.is_some() && thread.with(|thread| thread.is_point() && thread.is_started_by_caller());
     // The form is only submitted without scripts. The second click of a double click would undo the first.
     let toggle = move |event: MouseEvent| {
         event.prevent_default();
@@ -89,7 +95,7 @@ fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView
             <input type="hidden" name="thread" value=id.to_string()/>
             <input type="hidden" name="resolved" value=move || (!resolved()).to_string()/>
             <button class="button quiet compact" data-key=key on:click=toggle>
-                {move || if resolved() { "Reopen" } else { "Resolve" }}
+                {move || if resolved() { "Reopen" } else if is_starter() { "Satisfied" } else { "Resolve" }}
             </button>
         </CallForm>
         <CallError of=resolve.value()/>

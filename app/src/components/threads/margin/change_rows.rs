@@ -49,7 +49,7 @@ pub(super) fn ChangeRows(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
         view! {
             <button type="button" class="point-line change-row" class:done=is_seen data-key=move || is_next().then_some("e") on:click=show>
                 <Icon name=Signal::derive(move || if is_seen() { "check" } else { "circle" })/>
-                <span class="cut">"Changed in " {heading}</span> " " <span>{state}</span>
+                <span class="cut">"Other changes in " {heading}</span> " " <span>{state}</span>
             </button>
         }
     };

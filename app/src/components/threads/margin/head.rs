@@ -11,10 +11,6 @@ use crate::components::Icon;
 #[component]
 pub(super) fn RailHead(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let layout = move |name: &'static str, as_list: bool| {
-        let choose = move |_| margin.shape.as_list.set(as_list);
-        view! { <button type="button" aria-pressed=move || (margin.shape.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
-    };
     let has_comments = move || margin.threads.with(|all| !all.is_empty()) || margin.shape.as_list.get();
     let due = Memo::new(move |_| {
         if margin.is_all_checked() {
@@ -48,9 +44,6 @@ pub(super) fn RailHead(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
                     <Icon name="message-square-plus"/>
                 </button>
             </Show>
-            <Show when=has_comments>
-                <div class="segments small" role="group" aria-label="Show comments as">{layout("Margin", false)} {layout("List", true)}</div>
-            </Show>
             <button type="button" class="button quiet square compact drawer-only" aria-label="Close" on:click=move |_| margin.close_drawer()>
                 <Icon name="x"/>
             </button>
@@ -74,10 +67,15 @@ fn FilterMenu(counter: Memo<Option<String>>) -> impl IntoView {
             </button>
         }
     };
+    let layout = move |name: &'static str, as_list: bool| {
+        let choose = move |_| margin.shape.as_list.set(as_list);
+        view! { <button type="button" aria-pressed=move || (margin.shape.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
+    };
     view! {
         <button type="button" class="button quiet compact rail-filter" popovertarget="thread-filter">{heading} <Icon name="chevron-down"/></button>
         <div class="menu start" id="thread-filter" popover="auto" role="group" aria-label="Filter comments">
             {ThreadFilter::CHOICES.map(choice).collect_view()}
+            <div class="rail-layout" role="group" aria-label="Show comments as"><hr/>{layout("Margin", false)} {layout("List", true)}</div>
         </div>
     }
     .into_any()

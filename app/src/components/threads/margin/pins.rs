@@ -12,19 +12,19 @@ pub(super) fn Pins() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     view! {
         <div class="pins" aria-hidden="true">
-            <For each=move || margin.listed.get() key=|one| (one.id, sign_of(one.state)) let(one)>
-                <span data-pin=one.id.to_string() on:click=move |_| margin.show_card(one.id)>{point_mark(one.state)}</span>
+            <For each=move || margin.listed.get() key=|one| (one.id, one.number, sign_of(one.state)) let(one)>
+                <span data-pin=one.id.to_string() on:click=move |_| margin.show_card(one.id)>{point_mark(one.state, one.number)}</span>
             </For>
         </div>
     }
     .into_any()
 }
 
-/// Renders a point's number, or a sign once the user has dealt with it. The style sheet counts, so a new point changes no other card.
-pub fn point_mark(state: PointState) -> AnyView {
+/// Renders a comment's number, or a sign once the user has dealt with the comment. A draft has no number yet.
+pub fn point_mark(state: PointState, number: Option<i32>) -> AnyView {
     match sign_of(state) {
         Some((class, name)) => view! { <span class=class><Icon name/></span> }.into_any(),
-        None => view! { <span class="pin"></span> }.into_any(),
+        None => view! { <span class="pin" data-number=number></span> }.into_any(),
     }
 }
 

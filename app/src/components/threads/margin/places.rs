@@ -60,7 +60,7 @@ fn fetch_places(margin: &MarginState, is_first: bool) {
     let threads = margin.threads.with(|all| points_to_compare(all, margin.round.get()));
     let has_diffs = margin.diffs.with(|diffs| threads.iter().all(|id| diffs.iter().any(|diff| diff.thread == *id)));
     let is_known = is_first && has_diffs && shown.to != ComparisonSide::Live && margin.places.with(|(text, _)| *text == Some(shown));
-    if is_known || margin.threads.with(|all| all.iter().all(|thread| thread.anchor == Anchor::Whole)) {
+    if is_known || (threads.is_empty() && margin.threads.with(|all| all.iter().all(|thread| thread.anchor == Anchor::Whole))) {
         return;
     }
     let (placing, to) = (margin.begin_placing(), text_to_compare(shown.to, margin.newest_revision.get()));

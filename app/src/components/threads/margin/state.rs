@@ -11,6 +11,7 @@ use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace};
 use send_wrapper::SendWrapper;
 use web_sys::HtmlElement;
 
+use super::offers::Offers;
 use super::replacement::Replacement;
 use super::shape::RailShape;
 use super::unseen::Changes;
@@ -68,6 +69,8 @@ pub struct Permissions {
     pub held_button: RwSignal<Option<SendWrapper<HtmlElement>>>,
     /// Whether the proposal is in review and the user is no author, so that their comments wait for their review.
     pub is_reviewer: Signal<bool>,
+    /// Whether the user's verdict is awaited.
+    pub is_awaited: Signal<bool>,
 }
 
 impl Permissions {
@@ -127,6 +130,7 @@ pub struct MarginState {
     pub(in crate::components) places: RwSignal<(Option<ThreadedText>, Vec<ThreadPlace>)>,
     /// What happened to the passages of the points that the user has to answer or check.
     pub(in crate::components) diffs: RwSignal<Vec<PointDiff>>,
+    pub(in crate::components) offers: Offers,
     /// The passages of the shown text that have a history, which are placed like threads.
     pub(in crate::components) history_marks: RwSignal<Vec<(ThreadId, Anchor)>>,
 
@@ -184,6 +188,7 @@ impl MarginState {
             selection: RwSignal::default(),
             places,
             diffs: RwSignal::default(),
+            offers: Offers::default(),
             history_marks: RwSignal::default(),
             listed,
             outbox: RwSignal::default(),
@@ -224,6 +229,7 @@ impl MarginState {
     /// they read when the whole page is left.
     pub fn clear_text_state(&self) {
         self.selection.try_update_untracked(Option::take);
+        self.offers.has_unsaved_edits.try_set_value(false);
         self.mounted.try_update_untracked(Option::take);
     }
 

@@ -7,6 +7,7 @@ mod summary;
 
 use leptos::prelude::*;
 use model::account::Person;
+use model::decision::say_awaited;
 use model::decision::{Amendment, FirstDecision, Lead, Refusal, Standing};
 use model::ids::ThreadId;
 use model::invisible::spell_out;
@@ -67,7 +68,7 @@ fn card(content: AnyView) -> AnyView {
 }
 
 fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
-    let FirstDecision { summary, approvers, imported, at } = first;
+    let FirstDecision { summary, approvers, authors, awaited, imported, at } = first;
     let (heading, summary) = match facts.filter(|_| imported) {
         Some(facts) => (imported_heading("Accepted", &facts), facts.summary),
         None if imported => {
@@ -79,18 +80,24 @@ fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, 
         }
         None => (view! { <strong>"Decided " <Timestamp at/></strong> }.into_any(), summary),
     };
-    lead_view(heading, &approvers, record, &summary)
+    lead_view(heading, &if imported { String::new() } else { byline(&authors, &approvers, &awaited) }, record, &summary)
 }
 
-fn lead_view(heading: AnyView, approvers: &[Person], record: String, words: &str) -> AnyView {
+/// Returns "By Mira and Theo · Approved by Fay · Merged without Jonas’s review".
+fn byline(authors: &[Person], approvers: &[Person], awaited: &[Person]) -> String {
+    let name = |lead: &str, people: &[Person]| (!people.is_empty()).then(|| format!("{lead} {}", list_names(people)));
+    [name("By", authors), name("Approved by", approvers), say_awaited(awaited)].into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+fn lead_view(heading: AnyView, byline: &str, record: String, words: &str) -> AnyView {
     view! {
         <header>
             <span class="decision-mark accepted"><Icon name="circle-check"/></span>
             {heading}
-            {(!approvers.is_empty()).then(|| view! { <span class="muted">{format!("Approved by {}", list_names(approvers))}</span> })}
             <a href=record>"Full record"</a>
         </header>
         {summary_view(words)}
+        {(!byline.is_empty()).then(|| view! { <p class="decision-byline muted small">{byline.to_owned()}</p> })}
     }
     .into_any()
 }

@@ -22,13 +22,13 @@ pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSumm
 }
 
 fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
-    let ProposalSummary { id, number, title, why, state, status, by, created, .. } = line;
+    let ProposalSummary { id, number, title, why, state, status, awaited, by, created, .. } = line;
     if state == ProposalState::Merged {
         return ().into_any();
     }
     view! {
         <li>
-            <div class="line"><StatusBadge status/></div>
+            <div class="line"><StatusBadge status=status.shown(awaited)/></div>
             <a href=links::proposal(team, design, number, "")>{spell_out(&title)}</a>
             {(!why.is_empty()).then(|| view! { <p class="small clamp">{spell_out(&why)}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>

@@ -29,7 +29,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
         </span>
     }
     .into_any();
-    let status = (move || view! { <StatusBadge status=row.with(|row| row.status)/> }).into_any();
+    let status = (move || view! { <StatusBadge status=row.with(|row| row.status.shown(row.awaited))/> }).into_any();
     let actions = view! {
         {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
         {move || action.get().map(|action| action_button(action, proposal, row))}

@@ -15,7 +15,7 @@ type Rule = (&'static str, &'static str, fn(Policy) -> bool);
 const RULES: [Rule; 5] = [
     ("owners", "Owners approve changes to their sections", |policy| policy.owners),
     ("changes_block", "Nobody is still requesting changes", |policy| policy.changes_block),
-    ("threads_block", "No blocking point is open", |policy| policy.threads_block),
+    ("threads_block", "No blocking comment is open", |policy| policy.threads_block),
     ("architecture", "Architecture errors are fixed or accepted", |policy| policy.architecture),
     ("browser_approvals", "Approvals come from a browser, not from a token", Policy::needs_browser),
 ];

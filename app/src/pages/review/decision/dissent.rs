@@ -1,19 +1,20 @@
 //! The reviewers whose last review requested changes, with their reasons.
 
 use leptos::prelude::*;
-use model::decision::{Vote, dissent};
+use model::account::Person;
+use model::decision::{Vote, dissent, say_awaited};
 
 use super::votes::status_suffix;
 use crate::components::Timestamp;
 
 #[component]
-pub(super) fn DissentSection(votes: Vec<Vote>) -> impl IntoView {
+pub(super) fn DissentSection(votes: Vec<Vote>, awaited: Vec<Person>) -> impl IntoView {
     let against: Vec<Vote> = dissent(&votes).into_iter().cloned().collect();
-    let none = against.is_empty();
+    let note = say_awaited(&awaited).or_else(|| against.is_empty().then(|| "Nobody objected in the end".to_owned()));
     view! {
         <section class="dissent" aria-label="Dissent">
             <h2>"Dissent"</h2>
-            {none.then(|| view! { <p class="muted">"Nobody objected in the end."</p> })}
+            {note.map(|note| view! { <p class="muted">{note + "."}</p> })}
             {against.into_iter().map(quotation).collect_view()}
         </section>
     }

@@ -90,7 +90,8 @@ fn Breadcrumbs() -> impl IntoView {
 #[component]
 fn Status() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
-    let status = Memo::new(move |_| page.with(|page| (page.retired.filter(|_| page.is_design()), page.status())));
+    let status =
+        Memo::new(move |_| page.with(|page| (page.retired.filter(|_| page.is_design()), page.status().shown(!page.awaited.is_empty()))));
     let badge = move || match status.get() {
         (Some(state), _) => view! { <DesignBadge state/> }.into_any(),
         (None, status) => view! { <StatusBadge status/> }.into_any(),

@@ -20,7 +20,7 @@ use self::practices::PracticeChecklist;
 use self::requirements::MergeRequirements;
 use super::board::use_board;
 use super::context::ProposalPageContext;
-use crate::components::{ErrorView, GuestList, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
+use crate::components::{ErrorView, GuestList, ReviewList, ReviewerList, Skeleton, WatchButton};
 
 /// A popover, which opens without scripts.
 #[component]
@@ -50,7 +50,6 @@ fn LoadedChecks() -> impl IntoView {
     let state = Memo::new(move |_| ctx.page.with(|page| page.state));
     let reviewers = part(|board| board.reviewers.clone());
     let due = part(|board| board.due.as_ref().map(|due| due.words.clone()));
-    let pending_turns = part(|board| board.owed.clone());
     let reviews = part(|board| board.reviews.clone());
     let shows_reviews = RwSignal::new(false);
     linked_review::show_linked_review();
@@ -67,7 +66,6 @@ fn LoadedChecks() -> impl IntoView {
             {move || view! { <ReviewerList reviewers=reviewers.get() me newest=newest.get() actions=excusing due=due.get()/> }}
             <Show when=move || state.get() == ProposalState::InReview><AddReviewersForm/></Show>
         </div>
-        {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>
         {move || Some(reviews.get()).filter(|reviews| !reviews.is_empty()).map(|reviews| view! { <ReviewList reviews me role=role.get() is_open=shows_reviews changed/> })}
         {move || view! { <GuestList links=answers.get()/> }}

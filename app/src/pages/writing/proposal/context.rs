@@ -276,6 +276,7 @@ fn new_margin(
             page.can_write() && would_become_author(page, me) && choice.get() != Some(EditorMode::Writing)
         })),
         held_button: RwSignal::default(),
+        is_awaited: flag(Box::new(move |page| page.awaited.iter().any(|person| person.id == Some(me)))),
         is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !page.is_author(me))),
     };
     let round = Memo::new(move |_| page.with(|page| round(page, me)));

@@ -29,8 +29,8 @@ use super::dialogs::Dialogs;
 use super::unsent_answers::{UnsentAnswers, listed_answers};
 use crate::backend;
 use crate::components::{
-    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Skeleton, SubmitButton, SummaryAnswer, SummaryQuestion, Toasts,
-    reveal_first, submit_on_enter,
+    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Notice, Skeleton, SubmitButton, SummaryAnswer, SummaryQuestion,
+    Toasts, Tone, reveal_first, submit_on_enter,
 };
 use crate::pages::links;
 use crate::routes::proposal_parts;
@@ -122,11 +122,20 @@ pub(crate) fn MergeDialog() -> impl IntoView {
         refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
     };
     let submit = move |event| untrack(|| form.submit(&ctx, &event, blocked.get()));
+    let awaited = Memo::new(move |_| {
+        ctx.page.with(|page| page.awaited.iter().filter(|one| one.id != Some(ctx.account())).cloned().collect::<Vec<_>>())
+    });
+    let label = move || match &awaited.get()[..] {
+        [] => "Merge".to_owned(),
+        [only] => format!("Merge without {}", only.name),
+        _ => "Merge without them".to_owned(),
+    };
     let is_first = Signal::derive(move || ctx.page.with(ProposalPage::is_design));
     view! {
         <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
             <form class="stack merge-form" on:submit=submit on:keydown=on_key>
-                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board, ctx.newest_revision()))}</p>
+                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_approved(&board, ctx.newest_revision()))}</p>
+                {move || say_missing(&awaited.get()).map(|missing| view! { <Notice tone=Tone::Warning>{missing}</Notice> })}
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
@@ -141,8 +150,10 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <Show when=text_changed><TextChangedOptions pending=form.apart.pending()/></Show>
                 <div class="actions">
                     <p class="muted small">{move || form.sorting.describe()}</p>
-                    <button type="button" class="button quiet" on:click=move |_| open.set(false)>"Cancel"</button>
-                    <SubmitButton pending=form.merge.pending() blocked>"Merge"</SubmitButton>
+                    <button type="button" class="button quiet" on:click=move |_| open.set(false)>
+                        {move || if awaited.read().is_empty() { "Cancel" } else { "Wait" }}
+                    </button>
+                    <SubmitButton pending=form.merge.pending() blocked>{label}</SubmitButton>
                 </div>
             </form>
         </Dialog>
@@ -178,25 +189,24 @@ fn on_key(event: KeyboardEvent) {
     submit_on_enter(event);
 }
 
-/// Returns "Approved by Jonas and Fay. Tomas was asked and has not answered."
-fn who_answered(board: &ReviewBoard, revision: i32) -> String {
+/// Returns "Approved by Jonas and Fay."
+fn who_approved(board: &ReviewBoard, revision: i32) -> String {
     let approvals = board.reviews.iter().rev().filter(|review| review.verdict == Verdict::Approve && !review.author);
     let standing = approvals.filter(|review| review.standing == ReviewStatus::Stands);
     let [approvers, earlier] = [true, false]
         .map(|is_newest| list_names(standing.clone().filter(|review| (review.revision == revision) == is_newest).map(|review| &review.by)));
-    let silent: Vec<&Person> =
-        board.reviewers.iter().filter(|reviewer| reviewer.awaited && reviewer.verdict.is_none()).map(|reviewer| &reviewer.person).collect();
-    let approved = match (approvers.is_empty(), earlier.is_empty()) {
+    match (approvers.is_empty(), earlier.is_empty()) {
         (true, true) => "Nobody has approved.".to_owned(),
         (true, false) => format!("{earlier} approved an earlier revision."),
         (false, true) => format!("Approved by {approvers}."),
         (false, false) => format!("Approved by {approvers}. {earlier} approved an earlier revision."),
-    };
-    match silent.len() {
-        0 => approved,
-        1 => format!("{approved} {} was asked and has not answered.", list_names(silent)),
-        _ => format!("{approved} {} were asked and have not answered.", list_names(silent)),
     }
+}
+
+/// Says whom a merge would go ahead without.
+fn say_missing(awaited: &[Person]) -> Option<String> {
+    let rest = if awaited.len() == 1 { "was asked and has" } else { "were asked and have" };
+    (!awaited.is_empty()).then(|| format!("{} {rest} not answered.", list_names(awaited)))
 }
 
 /// Returns the callback that opens the design after a merge.

@@ -1,7 +1,9 @@
 //! The notices above a proposal's text.
 
+use crate::components::Avatar;
 use leptos::prelude::*;
 use model::invisible::spell_out;
+use model::next_step::Byline;
 use model::proposal::view::Reading;
 use model::proposal::{ClosedAs, ProposalPage, ProposalState};
 
@@ -20,6 +22,8 @@ pub(super) fn Notices() -> impl IntoView {
     view! {
         <div class="notices">
             <NewerRevisionNotice/>
+            <BylineView/>
+            <LookRequest/>
             <StateNotices/>
             <MovedEdits/>
             <Show when=move || ctx.margin.conflicts.get() != 0><ConflictNotice/></Show>
@@ -29,6 +33,29 @@ pub(super) fn Notices() -> impl IntoView {
         </div>
     }
     .into_any()
+}
+
+/// Names the authors, the verdicts and who is awaited.
+#[component]
+fn BylineView() -> impl IntoView {
+    let page = expect_context::<ProposalPageContext>().page;
+    let byline = Memo::new(move |_| page.with(|page| page.byline.clone()));
+    move || {
+        let Byline { facts, waiting } = byline.get();
+        let (facts, is_said) = (spell_out(&facts.join(" · ")), !facts.is_empty());
+        let waiting = waiting.map(|waiting| view! { {is_said.then_some(" · ")} <strong>{spell_out(&waiting)}</strong> });
+        (is_said || waiting.is_some()).then(|| view! { <p class="byline small muted">{facts} {waiting}</p> })
+    }
+}
+
+/// Tells somebody who was asked to take a look who asked. It stays for the visit, so that their first edit moves no text.
+#[component]
+fn LookRequest() -> impl IntoView {
+    let page = expect_context::<ProposalPageContext>().page;
+    page.with_untracked(|page| page.look_from.clone().filter(|_| !page.asked)).map(|by| {
+        let asks = format!("{} asks you to take a look", spell_out(&by.name));
+        view! { <section class="request-note" aria-label="Request"><Avatar person=by/><p class="small"><strong>{asks}</strong></p></section> }
+    })
 }
 
 /// Announces that there is a newer revision than the one shown. It floats, so that it is seen from anywhere in the text.

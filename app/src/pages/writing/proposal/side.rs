@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use model::proposal::ProposalState;
 use model::review::ReviewBoard;
 
+pub(super) use self::outline::ticks_sections;
 pub(super) use self::outline::use_asked;
 use self::outline::{SideOutline, use_outline};
 use super::author_notice::AuthorDialog;
@@ -72,7 +73,9 @@ fn ThingsLeft() -> impl IntoView {
         board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
     });
     let heading = move || match (state.get(), needs.with(|needs| needs.as_ref().map(Vec::len))) {
-        (ProposalState::InReview, Some(0)) => "Ready to merge".to_owned(),
+        (ProposalState::InReview, Some(0)) => {
+            ctx.page.with(|page| page.byline.waiting.clone()).unwrap_or_else(|| "Ready to merge".to_owned())
+        }
         (_, None | Some(0)) => "Status and reviewers".to_owned(),
         (_, Some(1)) => "1 thing left".to_owned(),
         (_, Some(count)) => format!("{count} things left"),

@@ -141,6 +141,8 @@ pub struct DecisionRecord {
     authors: Vec<PersonRef>,
     /// Every vote on every revision, oldest first.
     votes: Vec<VoteItem>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    awaited: Vec<PersonRef>,
     /// The gate at the merge.
     gate: GateState,
     /// The threads that were still open.
@@ -159,6 +161,7 @@ impl From<Decision> for DecisionRecord {
     fn from(decision: Decision) -> Self {
         let (pictures, pictures_hash) = (decision.pictures.clone(), decision.pictures_hash.clone());
         let current_summary = decision.current_summary.clone().map(Into::into);
+        let awaited = all(decision.awaited.clone());
         let accepted_risks = all(decision.accepted_risks.clone());
         let imported = decision.imported.as_ref().map(model::origin::Origin::place);
         let Decision { version, title, summary, proposal, revision, content_hash, authors, votes, gate, risks, outcomes, by, at, .. } =
@@ -174,6 +177,7 @@ impl From<Decision> for DecisionRecord {
         };
         let (authors, votes, open_threads) = (all(authors), all(votes), risks.into_iter().map(open).collect());
         Self {
+            awaited,
             version,
             title,
             summary,

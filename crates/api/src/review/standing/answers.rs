@@ -77,7 +77,7 @@ pub struct FirstDecisionItem {
 }
 
 impl From<FirstDecision> for FirstDecisionItem {
-    fn from(FirstDecision { summary, approvers, imported, at }: FirstDecision) -> Self {
+    fn from(FirstDecision { summary, approvers, imported, at, .. }: FirstDecision) -> Self {
         Self { summary, approvers: approvers.into_iter().map(|person| person.name).collect(), imported, at }
     }
 }

@@ -54,6 +54,9 @@ pub struct ProposalDetails {
     /// `draft`, `in_review`, `changes_requested`, `ready`, `accepted`, `rejected`, `deferred` or `closed`.
     #[schema(value_type = String)]
     pub status: Status,
+    /// The asked reviewers whose verdict is still awaited. `status` is `ready` once the gate is met, also while there are some.
+    #[serde(default)]
+    pub awaited: Vec<PersonRef>,
     /// Who opened it.
     pub by: PersonRef,
     /// Whether the live text differs from the newest revision.
@@ -82,6 +85,7 @@ impl ProposalDetails {
         let revision = |RevisionSummary { number, title, by, at, .. }| RevisionItem { number, title, by: PersonRef::from(by), at };
         Self {
             status: page.status(),
+            awaited: page.awaited.into_iter().map(PersonRef::from).collect(),
             id: page.id.0,
             number: page.number,
             title: page.title,

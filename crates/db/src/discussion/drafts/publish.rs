@@ -29,6 +29,16 @@ pub enum Selection<'a> {
     One(ThreadId),
 }
 
+impl Selection<'_> {
+    fn ids(self) -> Option<Vec<uuid::Uuid>> {
+        match self {
+            Self::One(draft) => Some(vec![draft.0]),
+            Self::Shared(Some(answers)) => Some(answers.iter().map(|answer| answer.0).collect()),
+            Self::All | Self::Replies | Self::Shared(None) => None,
+        }
+    }
+}
+
 /// Turns an account's drafts in a proposal into threads, comments and suggestions.
 pub async fn publish(
     db: &mut Writer,
@@ -37,11 +47,7 @@ pub async fn publish(
     selection: Selection<'_>,
     at: OffsetDateTime,
 ) -> sqlx::Result<Vec<PublishedDraft>> {
-    let only: Option<Vec<_>> = match selection {
-        Selection::One(draft) => Some(vec![draft.0]),
-        Selection::Shared(Some(answers)) => Some(answers.iter().map(|answer| answer.0).collect()),
-        Selection::All | Selection::Replies | Selection::Shared(None) => None,
-    };
+    let only = selection.ids();
     let rows = sqlx::query!(
         r#"
         with kept as (
@@ -62,9 +68,11 @@ pub async fn publish(
             join proposals on proposals.id = published.proposal
             join designs on designs.id = proposals.design
             where published.thread is null
+            -- the order of their numbers
+            order by published.created_at, published.id
         ), said as (
-            insert into comments (id, thread, author, body, outcome, created_at, via)
-            select id, coalesce(thread, id), $2, body, outcome, $3, case when not $6 then current_via() else (
+            insert into comments (id, thread, author, body, outcome, changes, created_at, via)
+            select id, coalesce(thread, id), $2, body, outcome, changes, $3, case when not $6 then current_via() else (
                 -- only the sample's loader can have written as one of its people
                 select accounts.name from samples join accounts on accounts.id = samples.loader where samples.team = sample_team_of($2)
             ) end

@@ -36,6 +36,7 @@ pub(super) struct ThreadColumns {
     pub(super) assignee: Option<Uuid>,
     pub(super) assignee_name: Option<String>,
     pub(super) due: Option<Date>,
+    pub(super) number: Option<i32>,
 }
 
 impl ThreadColumns {
@@ -61,6 +62,7 @@ impl ThreadColumns {
             answered: self.answered_at.map(|_| person(self.answerer, self.answerer_name)),
             assignee: self.assignee.map(|id| person(Some(id), self.assignee_name)),
             due: self.due,
+            number: self.number,
         })
     }
 }
@@ -73,7 +75,7 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
         select threads.id, threads.proposal, threads.origin, threads.kind, threads.anchor_start, threads.anchor_end, threads.quote,
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
-            threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
+            threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
             assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
         from threads
         left join accounts as makers on makers.id = threads.created_by
@@ -102,7 +104,7 @@ pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx:
         select threads.id, threads.proposal, threads.origin, threads.kind, threads.anchor_start, threads.anchor_end, threads.quote,
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
-            threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
+            threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
             assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
         from threads
         left join accounts as makers on makers.id = threads.created_by

@@ -29,6 +29,7 @@ impl CardRow {
     fn into_card(self) -> sqlx::Result<DesignCard> {
         let open = self.proposal_state.as_deref().map(parse_enum).transpose()?;
         Ok(DesignCard {
+            awaited: false,
             number: self.number,
             title: self.title,
             state: parse_enum(&self.state)?,

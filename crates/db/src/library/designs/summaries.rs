@@ -42,7 +42,7 @@ struct CurrentJson {
 
 impl From<CurrentJson> for CurrentProposal {
     fn from(CurrentJson { id, number, title, state, closed_as }: CurrentJson) -> Self {
-        Self { id, number, title, status: Status::of(state, closed_as) }
+        Self { id, number, title, status: Status::of(state, closed_as), awaited: false }
     }
 }
 

@@ -50,6 +50,7 @@ pub async fn list_needing(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Re
 ///
 /// Besides the most recently changed ones, it takes those that are approved, and those that are overdue or unchanged since `quiet_since`,
 /// so that a busy team's other work does not hide them.
+#[expect(clippy::too_many_lines, reason = "one statement")]
 pub async fn list_open(
     db: impl PgExecutor<'_>,
     scope: Scope<'_>,
@@ -64,6 +65,20 @@ pub async fn list_open(
                 union all select id from proposals where successor = $1
                 union all select document from contributions where account = $1
                 union all select proposal from reviews where account = $1
+                union all select proposal from drafts where account = $1 and not withdrawn
+                union all select proposal from looks where account = $1
+                union all
+                -- for an admin, the reviews that have no author and no owner left
+                select proposals.id from proposals
+                join designs on designs.id = proposals.design
+                where proposals.state = 'in_review' and designs.team in (select team from members where account = $1 and role = 'admin')
+                    and not exists (
+                        select from members join accounts on accounts.id = members.account and accounts.suspended_at is null
+                        where members.team = designs.team and members.role in ('editor', 'admin') and (
+                            members.account in (proposals.created_by, proposals.successor, designs.owner)
+                            or members.account in (select account from contributions where document = proposals.id)
+                        )
+                    )
                 union all select proposal from inbox where account = $1 and reason = 'watched' and done_at is null
                 union all select proposal from inbox where account = $1 and reason = 'review_requested' and put_away
                 union all
@@ -177,34 +192,62 @@ pub async fn list_open_in_teams(
 }
 
 /// Lists the proposals that were merged, rejected or deferred last. What an import or a move brought was not decided here.
-pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Result<Vec<ProposalId>> {
+///
+/// It takes `newest` of those, and adds the proposals that the account has reviewed or commented on and that somebody else has ended `since`.
+pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>, newest: i64, since: OffsetDateTime) -> sqlx::Result<Vec<ProposalId>> {
     let ids = sqlx::query_scalar!(
         r#"
-        select proposal as "proposal!" from (
-            (
-                select decisions.proposal, decisions.merged_at as at
-                from decisions
-                join designs on designs.id = decisions.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
-                where decisions.imported is null
-                order by decisions.merged_at desc
-                limit $3
-            )
-            union all
-            (
-                select proposals.id, proposals.closed_at
+        (
+            select proposal as "proposal!" from (
+                (
+                    select decisions.proposal, decisions.merged_at as at
+                    from decisions
+                    join designs on designs.id = decisions.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                    where decisions.imported is null
+                    order by decisions.merged_at desc
+                    limit $5
+                )
+                union all
+                (
+                    select proposals.id, proposals.closed_at
+                    from proposals
+                    join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                    where proposals.closed_as is not null and (proposals.closed_at <= designs.imported_at) is not true
+                    order by proposals.closed_at desc
+                    limit $5
+                )
+            ) as decided
+            order by at desc
+            limit $5
+        )
+        union
+        (
+            select ended.id
+            from designs
+            cross join lateral (
+                select proposals.id, coalesce(decisions.merged_at, proposals.closed_at) as at
                 from proposals
-                join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
-                where proposals.closed_as is not null and (proposals.closed_at <= designs.imported_at) is not true
-                order by proposals.closed_at desc
-                limit $3
-            )
-        ) as decided
-        order by at desc
-        limit $3
+                left join decisions on decisions.design = proposals.design and decisions.version = proposals.merged_version
+                where proposals.design = designs.id and proposals.state in ('merged', 'closed')
+                    and coalesce(decisions.merged_by, proposals.closed_by) is distinct from $1
+            ) as ended
+            where designs.team = any($2) and designs.changed_at >= $4 and designs.archived_at is null and readable(designs, $1) and ended.at >= $4
+                and (
+                    exists (select from reviews where reviews.proposal = ended.id and reviews.account = $1)
+                    or exists (
+                        select from threads join comments on comments.thread = threads.id and comments.author = $1
+                        where threads.design = designs.id and coalesce(threads.proposal, threads.origin) = ended.id and comments.created_at <= ended.at
+                    )
+                )
+            order by ended.at desc
+            limit $3
+        )
         "#,
         scope.account.0,
         scope.teams,
         scope.limit,
+        since,
+        newest,
     );
     Ok(ids.fetch_all(db).await?.into_iter().map(ProposalId).collect())
 }

@@ -98,7 +98,10 @@ pub async fn load_rows(
         join designs on designs.id = proposals.design and readable(designs, $2)
         left join decisions on decisions.design = proposals.design and decisions.version = proposals.merged_version
         cross join lateral (
-            select (array_agg(id order by reason = 'review_requested' desc, reason = 'conflict' desc, reason = 'verdict' desc, at desc))[1] as id,
+            select (array_agg(
+                    id order by detail @> '{"dismissed": true}' desc, reason = 'review_requested' desc, reason = 'conflict' desc,
+                        reason = 'verdict' desc, at desc
+                ))[1] as id,
                 max(at) as at, count(*) as count, count(*) filter (where reason not in ('verdict', 'reply')) as others
             from inbox
             where account = $2 and proposal = proposals.id and done_at is null and reason <> 'watched'

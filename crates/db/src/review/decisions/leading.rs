@@ -18,6 +18,9 @@ pub struct DecisionBrief {
     /// The summary or, without one, the proposal's rationale.
     pub summary: String,
     pub votes: Vec<Vote>,
+    pub authors: Vec<Person>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    pub awaited: Vec<AccountId>,
     /// The threads that were still open.
     pub open: Vec<OpenRisk>,
     pub outcomes: Vec<ThreadOutcome>,
@@ -36,6 +39,7 @@ pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option
         select decisions.version as "version!", proposals.number as "number!", proposals.title as "title!",
             decisions.merged_at as "merged_at!", decisions.erased_names as "erased_names!",
             coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
+            decisions.authors as "authors!: Json<Vec<Person>>", decisions.awaited,
             decisions.votes as "votes!: Json<Vec<Vote>>", decisions.risks as "risks!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!",
             proposers.id as "proposer?", proposers.name as "proposer_name?", mergers.id as "merger?", mergers.name as "merger_name?"
@@ -57,6 +61,8 @@ pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option
         title: row.title,
         summary: row.summary,
         votes: row.votes.0,
+        authors: row.authors.0,
+        awaited: row.awaited.into_iter().flatten().map(AccountId).collect(),
         open: row.risks.0,
         outcomes: row.outcomes.0,
         erased_names: row.erased_names,
@@ -119,6 +125,6 @@ pub async fn filter_resolved(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
 /// Returns those of `accounts` that exist, with today's names.
 pub async fn list_people(db: impl PgExecutor<'_>, accounts: &[AccountId]) -> sqlx::Result<Vec<Person>> {
     let ids: Vec<_> = accounts.iter().map(|account| account.0).collect();
-    let rows = sqlx::query!("select id, name from accounts where id = any($1)", &ids).fetch_all(db).await?;
+    let rows = sqlx::query!("select id, name from accounts where id = any($1) order by name, id", &ids).fetch_all(db).await?;
     Ok(rows.into_iter().map(|row| Person { id: Some(AccountId(row.id)), name: row.name, via: None }).collect())
 }

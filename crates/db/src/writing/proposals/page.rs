@@ -58,6 +58,9 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             left_out: None,
             moved_edits: None,
             rest: None,
+            awaited: Vec::new(),
+            byline: model::next_step::Byline::default(),
+            look_from: row.look_from.map(|Json(person)| person),
         })
     })
     .transpose()

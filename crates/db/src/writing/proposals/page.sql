@@ -10,6 +10,14 @@ select proposals.number, proposals.title, proposals.why, proposals.state, propos
     coalesce(proposals.successor = $2, false) as "took_over!",
     exists (select from asked where asked.proposal = proposals.id and asked.account = $2) as "asked!",
     exists (select from looks where looks.proposal = proposals.id and looks.account = $2 and looked_at is null) as "asked_to_look!",
+    (
+        select jsonb_build_object('id', accounts.id, 'name', accounts.name) from looks join accounts on accounts.id = looks.asked_by
+        where looks.proposal = proposals.id and looks.account = $2 and not is_review and proposals.state in ('draft', 'in_review')
+            and not exists (select from contributions where document = proposals.id and account = $2)
+            and not exists (select from threads where threads.proposal = proposals.id and created_by = $2)
+            and not exists (select from reviews where reviews.proposal = proposals.id and reviews.account = $2)
+        limit 1
+    ) as "look_from: Json<model::account::Person>",
     (select count(*) from threads where threads.proposal = proposals.id and threads.resolved_at is null) as "open_threads!",
     (
         select count(*) from conflicts

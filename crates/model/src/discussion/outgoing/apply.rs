@@ -61,6 +61,7 @@ impl Outgoing {
             suggestion: None,
             comments: vec![first],
             in_review: None,
+            number: None,
             part: None,
         }
     }

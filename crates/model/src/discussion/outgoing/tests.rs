@@ -9,7 +9,7 @@ use crate::thread::{PointState, ThreadTarget};
 
 const ID: Uuid = Uuid::from_u128(1);
 const THREAD: ThreadId = ThreadId(ID);
-const ROUND: Round = Round { me: AccountId(Uuid::max()), sent: Some(OffsetDateTime::UNIX_EPOCH) };
+const ROUND: Round = Round { me: AccountId(Uuid::max()), sent: Some(OffsetDateTime::UNIX_EPOCH), is_author: false };
 const START: Act = Act::Start { on: None, kind: Kind::Question, draft: false };
 const REPLY: Act = Act::Reply { thread: THREAD, draft: false };
 
@@ -28,7 +28,10 @@ fn each_act_moves_an_answered_point_on() {
     for (act, state) in [
         (REPLY, PointState::Waiting),
         (Act::Reply { thread: THREAD, draft: true }, PointState::ToCheck),
-        (Act::Answer { thread: THREAD, outcome: Outcome::NotYet }, PointState::Drafted(Outcome::NotYet)),
+        (
+            Act::Answer { thread: THREAD, outcome: Outcome::NotYet, changes: crate::thread::ChangeChoice::default() },
+            PointState::Drafted(Outcome::NotYet),
+        ),
         (Act::Resolve { thread: THREAD, resolved: true }, PointState::Settled),
     ] {
         let mut threads = Vec::new();

@@ -27,17 +27,17 @@ impl ThreadFilter {
         }
     }
 
-    /// Returns the rail's heading: "7 open comments", "Your 8 points".
+    /// Returns the rail's heading: "7 open comments", "Your 8 comments".
     pub fn heading(self, listed: &[ListedThread], is_reviewer: bool) -> String {
         let count = listed.len();
         let (number, ending) = (if count == 0 { "No".to_owned() } else { count.to_string() }, if count == 1 { "" } else { "s" });
         match self {
             Self::Open if count == 0 => "All resolved".to_owned(),
             Self::Open => format!("{number} open comment{ending}"),
-            Self::Yours if is_reviewer && count == 1 => "Your point".to_owned(),
-            Self::Yours if is_reviewer && count > 1 => format!("Your {count} points"),
-            Self::Yours if count > 0 && listed.iter().all(|one| one.state == PointState::Settled) => "No points left for you".to_owned(),
-            Self::Yours => format!("{number} point{ending} for you"),
+            Self::Yours if is_reviewer && count == 1 => "Your comment".to_owned(),
+            Self::Yours if is_reviewer && count > 1 => format!("Your {count} comments"),
+            Self::Yours if count > 0 && listed.iter().all(|one| one.state == PointState::Settled) => "No comments left for you".to_owned(),
+            Self::Yours => format!("{number} comment{ending} for you"),
             Self::Resolved => format!("{number} resolved comment{ending}"),
             Self::All => format!("{number} comment{ending}"),
         }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Anchor, PointState, Round, Thread};
+use super::{Anchor, CarriedChange, Outcome, PointState, Round, Thread};
 use crate::ids::ThreadId;
 use crate::revision::ComparisonSide;
 
@@ -31,7 +31,7 @@ impl ThreadPlace {
     }
 }
 
-/// How the blocks around a thread's passage differ between the text that it was started on and the shown text.
+/// How the sentences of a thread's passage differ between the text that it was started on and the shown text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PointDiff {
     pub thread: ThreadId,
@@ -43,6 +43,9 @@ pub struct PointDiff {
     /// The revision that the shown text is compared with, and the blocks whose changes the card shows whole.
     #[serde(default)]
     pub shown: Option<(i32, Blocks)>,
+    /// The changes outside the passage that an author chose for their Done.
+    #[serde(default)]
+    pub carried: Vec<CarriedChange>,
 }
 
 /// What changed apart from a point's passage.
@@ -51,17 +54,12 @@ pub struct PointDiff {
 pub enum OtherChanges {
     #[default]
     Unsaid,
-    /// The heading of the passage's section, and its nearest changed blocks as sanitised HTML.
+    /// Only an earlier release sends this, and pages ignore it.
     Nearby(String, Vec<String>),
-    /// The heading and the UTF-16 offset of each changed section, if the card has no change to show.
+    /// Only an earlier release sends this too.
     Elsewhere(Vec<(String, u32)>),
     /// The whole text and its pictures are unchanged.
     Nothing,
-}
-
-impl OtherChanges {
-    /// The sections that a card names. One more is sent, to show that the list goes on.
-    pub const MAX_SECTIONS: usize = 5;
 }
 
 /// Some blocks of the two texts of a comparison, as UTF-16 ranges.
@@ -87,12 +85,13 @@ impl Blocks {
     }
 }
 
-/// Returns the points whose cards show a [`PointDiff`]. A suggestion's card shows its change already.
+/// Returns the points whose cards show a [`PointDiff`]. An open suggestion is shown in the text already.
 pub fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
     let is_in_hand =
         |thread: &&Thread| matches!(thread.point_state(round), PointState::ToAnswer | PointState::ToCheck | PointState::Drafted(_));
-    let on_passages = threads.iter().filter(|thread| thread.anchor != Anchor::Whole && thread.suggestion.is_none());
-    on_passages.filter(is_in_hand).map(|thread| thread.id).collect()
+    let is_done = |thread: &Thread| thread.comments.iter().any(|comment| comment.outcome == Some(Outcome::Done));
+    let compared = threads.iter().filter(|thread| (thread.anchor != Anchor::Whole || is_done(thread)) && !thread.is_open_suggestion());
+    compared.filter(is_in_hand).map(|thread| thread.id).collect()
 }
 
 /// Returns the text that points are compared with. Beside an older text too, that is the newest revision.

@@ -82,6 +82,7 @@ pub struct Round {
     pub me: AccountId,
     /// When the newest revision was sent, or `None` unless the proposal is in review.
     pub sent: Option<OffsetDateTime>,
+    pub is_author: bool,
 }
 
 /// Where a point stands for one person.
@@ -127,7 +128,7 @@ impl Thread {
         latest.filter(|comment| comment.outcome.is_some_and(Outcome::is_from_meeting))
     }
 
-    pub fn point_state(&self, Round { me, sent }: Round) -> PointState {
+    pub fn point_state(&self, Round { me, sent, .. }: Round) -> PointState {
         let checks = self.is_started_by_caller() && self.is_point() && sent.is_some();
         if let Some(outcome) = self.drafted_outcome() {
             return PointState::Drafted(outcome);
@@ -151,7 +152,20 @@ impl Thread {
         let in_round = |at: OffsetDateTime| round.sent.is_some_and(|sent| at > sent);
         let resolved = self.resolved.as_ref().is_some_and(|resolved| resolved.by.id == Some(round.me) && in_round(resolved.at));
         let answered = self.answered.as_ref().is_some_and(|by| by.id == Some(round.me)) && self.last_published().is_some_and(in_round);
-        self.is_point() && (self.is_started_by_caller() || self.yours || resolved || answered || self.drafted_outcome().is_some())
+        self.is_point()
+            && (self.is_started_by_caller()
+                || self.yours
+                || resolved
+                || answered
+                || self.drafted_outcome().is_some()
+                || (round.is_author && self.waits_for_reply()))
+    }
+
+    /// Returns whether somebody has replied to its starter without an outcome, as Discuss does, and the starter has not replied since.
+    pub fn waits_for_reply(&self) -> bool {
+        let last =
+            self.comments.iter().rfind(|comment| !comment.draft).filter(|last| Some(last.by.id) != self.started_by().map(|by| by.id));
+        self.is_point() && self.resolved.is_none() && self.answered.is_some() && last.is_some_and(|last| last.outcome.is_none())
     }
 
     /// Returns whether a meeting settled it or accepted it as a risk. It stays on the authors' list, but needs no answer.
@@ -164,12 +178,12 @@ impl Thread {
         self.due.is_some() || self.meeting_outcome().is_some_and(|comment| matches!(comment.outcome, Some(Outcome::Risk | Outcome::Parked)))
     }
 
-    /// Returns whether "Approve and resolve my points" would resolve it.
+    /// Returns whether "Approve and resolve my comments" would resolve it.
     pub fn is_resolved_by_approval(&self) -> bool {
         self.is_covered_by_approval() && !self.is_left_for_decision()
     }
 
-    /// Returns whether "Approve and resolve my points" would resolve it or end its blocking. The authors have not seen a draft, so that stays.
+    /// Returns whether "Approve and resolve my comments" would resolve it or end its blocking. The authors have not seen a draft, so that stays.
     pub fn is_covered_by_approval(&self) -> bool {
         let is_open = self.resolved.is_none() && !self.is_open_suggestion();
         is_open && self.is_point() && self.is_started_by_caller() && !self.draft && self.drafted_outcome().is_none()

@@ -22,6 +22,7 @@ impl InboxDetail {
             InboxReason::CommentTime => "took part in a review whose time for comments has passed",
             InboxReason::AccessAsked => "asked for access",
             InboxReason::AccessGiven => "gave you access",
+            InboxReason::DesignChanged if self.dismissed => "dismissed your review",
             InboxReason::Watched | InboxReason::DesignChanged => match self.news {
                 Some(WatchEvent::Sent) => "sent a revision",
                 Some(WatchEvent::Reviewed) => "sent a review",
@@ -36,10 +37,10 @@ impl InboxDetail {
     fn kind_of_reply(&self) -> &'static str {
         match self.handed {
             Some(ThreadHandover::Assigned) => "asked for a follow-up",
-            Some(ThreadHandover::Answered) => "answered a point",
+            Some(ThreadHandover::Answered) => "answered a comment",
             Some(ThreadHandover::Reopened) => "asked for another answer",
             None if self.suggested => "suggested changes",
-            None if self.answers.is_some() => "answered points",
+            None if self.answers.is_some() => "answered comments",
             None if self.question == Some(QuestionTurn::Asked) => "asked about the design",
             None if self.started || self.comments.is_some() => "commented",
             None => "replied",

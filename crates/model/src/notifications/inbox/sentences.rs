@@ -68,6 +68,12 @@ impl InboxDetail {
     }
 
     fn describe_change(&self, revision: &str) -> String {
+        if self.dismissed {
+            return format!(
+                "dismissed your review of {revision}: “{}”",
+                truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS)
+            );
+        }
         if let Some(decided) = self.decided {
             return decided.sentence(revision);
         }
@@ -107,7 +113,7 @@ impl InboxDetail {
         }
         let action = match self.handed {
             Some(ThreadHandover::Assigned) => "asked for a follow-up",
-            Some(ThreadHandover::Answered) => "answered the point",
+            Some(ThreadHandover::Answered) => "answered the comment",
             Some(ThreadHandover::Reopened) => "asked for another answer",
             None if self.started => "commented",
             None => "replied",
@@ -153,8 +159,8 @@ impl InboxDetail {
 
 fn describe_answers(count: usize, whose: &str) -> String {
     match count {
-        0 => "answered points of the review".into(),
-        1 => format!("answered one of {whose} points"),
-        _ => format!("answered {count} of {whose} points"),
+        0 => "answered comments of the review".into(),
+        1 => format!("answered one of {whose} comments"),
+        _ => format!("answered {count} of {whose} comments"),
     }
 }

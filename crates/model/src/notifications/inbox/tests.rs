@@ -40,7 +40,7 @@ fn every_reason_makes_a_sentence_after_a_name() {
         (
             InboxReason::Reply,
             InboxDetail { handed: Some(ThreadHandover::Answered), ..quoting(false) },
-            "answered the point on “the ledger is”",
+            "answered the comment on “the ledger is”",
         ),
         (
             InboxReason::Reply,

@@ -89,6 +89,12 @@ pub struct FirstDecision {
     pub summary: String,
     /// Whose approvals counted.
     pub approvers: Vec<Person>,
+    /// Who wrote the merged revision.
+    #[serde(default)]
+    pub authors: Vec<Person>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    #[serde(default)]
+    pub awaited: Vec<Person>,
     /// Whether an import or a move accepted it, and no review.
     pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
@@ -112,6 +118,12 @@ pub struct Amendment {
     /// Whose approvals counted. Only the newest amendment has them.
     #[serde(default)]
     pub approvers: Vec<Person>,
+    /// Who wrote the merged revision. Only the newest amendment has them.
+    #[serde(default)]
+    pub authors: Vec<Person>,
+    /// The asked reviewers whose verdict the merge did not wait for. Only the newest amendment has them.
+    #[serde(default)]
+    pub awaited: Vec<Person>,
 }
 
 impl Amendment {

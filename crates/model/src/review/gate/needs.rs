@@ -138,9 +138,9 @@ fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: 
         RequirementName::TextAsRevised if is_author => "Send your edits".into(),
         RequirementName::TextAsRevised => "A revision with the latest edits".into(),
         RequirementName::NoBlockingThread => match facts.blocking.as_slice() {
-            [(by, 1)] if by.id == Some(me) => "Your blocking point".into(),
-            [(by, count)] if by.id == Some(me) => format!("Your {count} blocking points"),
-            all => counted(all.iter().map(|(_, count)| count).sum(), "blocking point"),
+            [(by, 1)] if by.id == Some(me) => "Your blocking comment".into(),
+            [(by, count)] if by.id == Some(me) => format!("Your {count} blocking comments"),
+            all => counted(all.iter().map(|(_, count)| count).sum(), "blocking comment"),
         },
         RequirementName::NoArchitectureError => counted(facts.architecture_errors.as_ref().map_or(0, Vec::len), "architecture error"),
         RequirementName::PracticesMet => {

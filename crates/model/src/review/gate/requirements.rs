@@ -15,8 +15,8 @@ pub(super) fn reword_stored(requirement: &mut Requirement) {
     let Requirement { name, why, who, .. } = requirement;
     match name {
         RequirementName::NoBlockingThread => {
-            *why = why.replace("blocking thread", "blocking point");
-            *who = who.replace("a thread", "a point");
+            *why = why.replace("blocking thread", "blocking comment").replace("blocking point", "blocking comment");
+            *who = who.replace("a thread", "a comment").replace("a point", "a comment");
         }
         RequirementName::BaseCurrent if why.starts_with("It is based on") => *why = UP_TO_DATE.into(),
         RequirementName::BaseCurrent if why.starts_with("The design has no") => *why = NOTHING_ACCEPTED.into(),
@@ -114,12 +114,12 @@ pub(super) fn no_blocking_thread(facts: &GateFacts) -> Requirement {
     let name = RequirementName::NoBlockingThread;
     let by = list_names(facts.blocking.iter().map(|(by, _)| by));
     let open = match facts.blocking.iter().map(|(_, count)| count).sum::<usize>() {
-        0 => return met(name, "No blocking point is open."),
-        1 => format!("A blocking point started by {by} is open."),
-        many => format!("{many} blocking points are open, started by {by}."),
+        0 => return met(name, "No blocking comment is open."),
+        1 => format!("A blocking comment started by {by} is open."),
+        many => format!("{many} blocking comments are open, started by {by}."),
     };
     if facts.policy.threads_block {
-        unmet(name, open, "Anyone who may comment can resolve a point once it is answered.")
+        unmet(name, open, "Anyone who may comment can resolve a comment once it is answered.")
     } else {
         not_applicable(name, format!("{open} Under the current rules, this does not block the merge."))
     }

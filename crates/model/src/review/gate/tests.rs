@@ -262,7 +262,7 @@ fn a_requirement_that_the_policy_turns_off_is_reported_but_does_not_block() {
     let facts = GateFacts { policy, verdicts: given, blocking: vec![(person(3), 1)], ..ready() };
     let changes = "Cy requested changes on revision 2. Under the current rules, this does not block the merge.";
     assert_state(&facts, RequirementName::NoChangesRequested, RequirementStatus::NotApplicable, changes);
-    let blocking = "A blocking point started by Di is open. Under the current rules, this does not block the merge.";
+    let blocking = "A blocking comment started by Di is open. Under the current rules, this does not block the merge.";
     assert_state(&facts, RequirementName::NoBlockingThread, RequirementStatus::NotApplicable, blocking);
     assert!(Gate::evaluate(&facts).is_met());
 }
@@ -306,10 +306,10 @@ fn only_matters_of_opinion_can_be_overridden() {
 #[test]
 fn blocking_threads_are_counted_and_their_starters_named() {
     use RequirementName::NoBlockingThread as Name;
-    assert_met(ready(), Name, true, "No blocking point is open.");
-    assert_met(GateFacts { blocking: vec![(person(1), 1)], ..ready() }, Name, false, "A blocking point started by Bo is open.");
+    assert_met(ready(), Name, true, "No blocking comment is open.");
+    assert_met(GateFacts { blocking: vec![(person(1), 1)], ..ready() }, Name, false, "A blocking comment started by Bo is open.");
     let three = vec![(person(1), 2), (person(2), 1)];
-    assert_met(GateFacts { blocking: three, ..ready() }, Name, false, "3 blocking points are open, started by Bo and Cy.");
+    assert_met(GateFacts { blocking: three, ..ready() }, Name, false, "3 blocking comments are open, started by Bo and Cy.");
 }
 
 #[test]

@@ -36,7 +36,7 @@ impl ProposalPage {
         self.next.as_ref().filter(|next| next.is_yours).map(|next| next.step)
     }
 
-    /// Returns the button for the caller's step. Somebody without a step is offered to merge, or else to review.
+    /// Returns the button for the caller's step. Somebody without a step is offered to merge if nobody is awaited, or else to review.
     pub fn main_action(&self, me: AccountId) -> Option<MainAction> {
         let (is_editor, is_author) = (self.may(Permission::Write), self.is_author(me));
         match (self.state, self.own_step()) {
@@ -51,17 +51,18 @@ impl ProposalPage {
             (_, Some(Step::AskReviewer)) => Some(MainAction::AskReviewer),
             (_, Some(Step::MeetChecks)) => Some(MainAction::ShowChecks),
             (ProposalState::Draft, _) => None,
-            _ if self.can_merge_now() => Some(MainAction::Merge),
+            _ if self.can_merge_now() && self.awaited.is_empty() => Some(MainAction::Merge),
             _ => self.can_judge(me).then_some(MainAction::Finish),
         }
     }
 
-    /// Returns the plain button beside the filled one, for somebody who can both review and merge.
-    pub fn second_action(&self, me: AccountId) -> Option<MainAction> {
-        match self.main_action(me)? {
-            MainAction::Finish => self.can_merge_now().then_some(MainAction::Merge),
-            MainAction::Merge => self.can_judge(me).then_some(MainAction::Finish),
-            _ => None,
+    /// Returns the plain button: Send beside Answer, Merge while a review is awaited, and the other one for somebody who can both review
+    /// and merge. `has_answers` says that the caller sees unsent answers.
+    pub fn second_action(&self, me: AccountId, has_answers: bool) -> Option<MainAction> {
+        match self.main_action(me) {
+            Some(MainAction::Answer) if self.edited || self.is_outdated() || has_answers => Some(MainAction::Send),
+            Some(MainAction::Merge) => self.can_judge(me).then_some(MainAction::Finish),
+            _ => self.can_merge_now().then_some(MainAction::Merge),
         }
     }
 

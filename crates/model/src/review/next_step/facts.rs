@@ -1,9 +1,14 @@
 //! What the next step depends on. Lists load it for many proposals at once, so it holds only a summary of the gate.
 
+use time::Duration;
+
 use crate::account::{Caller, Person};
 use crate::approval::SubmittedVerdict;
 use crate::gate::{Gate, RequirementName};
 use crate::ids::AccountId;
+
+/// A review in which nobody has taken a turn for this long is stuck. A weekend is shorter.
+pub const STUCK_AFTER: Duration = Duration::days(3);
 
 /// An open proposal, as one person may know it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,6 +19,8 @@ pub struct StepFacts {
     pub revision: i32,
     /// The opener and then the writers, as far as they can still edit it.
     pub authors: Vec<Person>,
+    /// If no author is left, the design's owner, or else the team's admins.
+    pub stand_ins: Vec<Person>,
     /// Whether the live text or the title differs from the newest revision.
     pub is_edited: bool,
     /// Whether a version was accepted or a conflict was resolved after the newest revision was sent.
@@ -32,6 +39,8 @@ pub struct StepFacts {
     pub awaited_for: Option<String>,
     /// Whether the due date has passed.
     pub is_overdue: bool,
+    /// Whether nobody has taken a turn for [`STUCK_AFTER`].
+    pub is_stuck: bool,
     /// How many invited people will be asked to review when they join.
     pub invited: usize,
     /// Whether the viewer sees unsent answers that the authors share.
@@ -43,6 +52,21 @@ impl StepFacts {
     #[must_use]
     pub fn seen_by(self, caller: &Caller) -> Self {
         Self { has_shared_answers: self.has_shared_answers && caller.token.is_none(), ..self }
+    }
+
+    /// Returns the people who take the authors' steps.
+    pub(super) fn drivers(&self) -> &[Person] {
+        if self.authors.is_empty() { &self.stand_ins } else { &self.authors }
+    }
+
+    /// Returns whether the proposal waits for a review, whatever the gate says. Once the review is late, the authors choose.
+    pub(super) fn waits_for_review(&self) -> bool {
+        !self.awaited.is_empty() && !self.is_overdue && !self.is_stuck
+    }
+
+    /// Returns whether the viewer sees an unsent answer to these points.
+    pub(super) fn is_drafted(&self, points: &OpenPoints) -> bool {
+        points.has_own_answer || (points.has_shared_answer && self.has_shared_answers)
     }
 
     pub(super) fn has_answers(&self) -> bool {
@@ -65,8 +89,8 @@ impl StepFacts {
 pub struct Viewer {
     pub account: AccountId,
     pub may_edit: bool,
-    /// Whether they have drafts that their review would publish.
-    pub has_drafts: bool,
+    /// How many drafts their review would publish.
+    pub drafts: usize,
     /// Whether they have drafted Done or Won't do.
     pub has_answers: bool,
 }
@@ -83,12 +107,16 @@ pub struct GivenVerdict {
 
 /// Unresolved points that are in the same state. Follow-ups are left out, because they are for after the merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct OpenPoints {
     /// Who started them; `None` if that person cannot take a turn, like a guest or a former member.
     pub by: Option<Person>,
     pub assignee: Option<Person>,
     pub is_answered: bool,
     pub is_blocking: bool,
+    /// Whether the viewer has drafted Done or Won't do, and whether another author has shared one with the viewer.
+    pub has_own_answer: bool,
+    pub has_shared_answer: bool,
     pub count: usize,
 }
 

@@ -9,7 +9,7 @@ use crate::sentence::list_names;
 const ORDER: [Verdict; 3] = [Verdict::RequestChanges, Verdict::Comment, Verdict::Approve];
 
 impl StepFacts {
-    /// Sums up all reviews with the bad news first: "Bo requested changes on revision 1, Cy approved (3 open points, 1 blocking)".
+    /// Sums up all reviews with the bad news first: "Bo requested changes on revision 1, Cy approved (3 open comments, 1 blocking)".
     /// Returns `None` if nobody has reviewed the newest revision and no earlier request for changes stands.
     pub fn sum_up_reviews(&self) -> Option<String> {
         let (mut parts, mut named) = (Vec::new(), None);
@@ -43,15 +43,15 @@ impl StepFacts {
         ORDER.into_iter().filter_map(sentence).reduce(|all, next| format!("{all} {next}"))
     }
 
-    /// Returns "You have 5 points to answer, and 1 is blocking."
+    /// Returns "You have 5 comments to answer, and 1 is blocking."
     pub fn say_points_to_answer(&self) -> String {
         let blocking = Self { points: self.points.iter().filter(|points| points.is_blocking).cloned().collect(), ..self.clone() };
         match [self, &blocking].map(|facts| facts.unanswered(Some(self.viewer.account), None)) {
-            [1, 0] => "You have 1 point to answer.".into(),
-            [1, _] => "You have 1 point to answer, and it is blocking.".into(),
-            [all, 0] => format!("You have {all} points to answer."),
-            [all, 1] => format!("You have {all} points to answer, and 1 is blocking."),
-            [all, blocking] => format!("You have {all} points to answer, and {blocking} are blocking."),
+            [1, 0] => "You have 1 comment to answer.".into(),
+            [1, _] => "You have 1 comment to answer, and it is blocking.".into(),
+            [all, 0] => format!("You have {all} comments to answer."),
+            [all, 1] => format!("You have {all} comments to answer, and 1 is blocking."),
+            [all, blocking] => format!("You have {all} comments to answer, and {blocking} are blocking."),
         }
     }
 
@@ -68,10 +68,10 @@ impl StepFacts {
         let blocking: usize = self.points.iter().filter(|points| points.is_blocking).map(|points| points.count).sum();
         match (all, blocking) {
             (0, _) => String::new(),
-            (1, 0) => " (1 open point)".into(),
-            (1, _) => " (1 blocking point)".into(),
-            (_, 0) => format!(" ({all} open points)"),
-            _ => format!(" ({all} open points, {blocking} blocking)"),
+            (1, 0) => " (1 open comment)".into(),
+            (1, _) => " (1 blocking comment)".into(),
+            (_, 0) => format!(" ({all} open comments)"),
+            _ => format!(" ({all} open comments, {blocking} blocking)"),
         }
     }
 

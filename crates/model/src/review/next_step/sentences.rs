@@ -21,19 +21,20 @@ impl StepFacts {
     }
 
     fn action(&self, turn: &Turn, is_yours: bool) -> String {
-        let (revision, me) = (self.revision, Some(self.viewer.account));
+        let revision = self.revision;
         match turn.step {
             Step::ResolveConflicts if self.conflicts == 1 => "resolve the conflict".into(),
             Step::ResolveConflicts => format!("resolve {} conflicts", self.conflicts),
             Step::Send if revision == 0 => "send it for review".into(),
-            Step::Send if is_yours && self.unanswered(me, None) > 0 && !self.has_answers() => {
-                format!("{} and send revision {}", self.answering(turn, is_yours), revision + 1)
-            }
             Step::Send => format!("send revision {}", revision + 1),
-            Step::Merge => "merge it".into(),
+            Step::Merge => self.name_awaited().map_or_else(|| "merge it".into(), |who| format!("decide whether to merge without {who}")),
             Step::SendAnswers => "send your answers".into(),
             Step::Answer => self.answering(turn, is_yours),
             Step::Revise => "make the requested changes".into(),
+            Step::Review if is_yours && self.viewer.drafts > 0 => match self.viewer.drafts {
+                1 => "finish your review, because 1 comment is not sent".into(),
+                drafts => format!("finish your review, because {drafts} comments are not sent"),
+            },
             Step::Review => format!("review revision {revision}"),
             Step::Check => "check the answers".into(),
             Step::AskReviewer => "ask a reviewer".into(),
@@ -47,10 +48,10 @@ impl StepFacts {
         let me = Some(self.viewer.account);
         let to = if is_yours { me } else { turn.people.first().and_then(|person| person.id) };
         match (self.unanswered(to, me), self.unanswered(to, None)) {
-            (0, 1) => "answer 1 point".into(),
-            (0, all) => format!("answer {all} points"),
-            (1, _) => "answer your point".into(),
-            (own, _) => format!("answer your {own} points"),
+            (0, 1) => "answer 1 comment".into(),
+            (0, all) => format!("answer {all} comments"),
+            (1, _) => "answer your comment".into(),
+            (own, _) => format!("answer your {own} comments"),
         }
     }
 }

@@ -21,7 +21,15 @@ fn given(who: usize, verdict: Verdict, revision: i32) -> GivenVerdict {
 }
 
 fn points(by: usize, count: usize) -> OpenPoints {
-    OpenPoints { by: Some(person(by)), assignee: None, is_answered: false, is_blocking: false, count }
+    OpenPoints {
+        by: Some(person(by)),
+        assignee: None,
+        is_answered: false,
+        is_blocking: false,
+        has_own_answer: false,
+        has_shared_answer: false,
+        count,
+    }
 }
 
 /// Ada has sent revision 1 to nobody.
@@ -29,7 +37,7 @@ fn sent() -> StepFacts {
     StepFacts {
         invited: 0,
         has_shared_answers: false,
-        viewer: Viewer { account: person(ADA).id.unwrap(), may_edit: true, has_drafts: false, has_answers: false },
+        viewer: Viewer { account: person(ADA).id.unwrap(), may_edit: true, drafts: 0, has_answers: false },
         revision: 1,
         authors: vec![person(ADA)],
         is_edited: false,
@@ -42,6 +50,8 @@ fn sent() -> StepFacts {
         more_awaited: 0,
         awaited_for: None,
         is_overdue: false,
+        is_stuck: false,
+        stand_ins: vec![],
     }
 }
 
@@ -65,13 +75,20 @@ fn an_author_is_told_what_the_proposal_needs_from_them() {
         (StepFacts { conflicts: 2, is_outdated: true, ..with_bo() }, "Next: resolve 2 conflicts"),
         (StepFacts { is_outdated: true, ..with_bo() }, "Next: send revision 2"),
         (StepFacts { is_edited: true, obstacle: None, ..sent() }, "Next: send revision 2"),
-        (StepFacts { is_edited: true, points: vec![points(BO, 2)], ..sent() }, "Next: answer 2 points and send revision 2"),
+        (StepFacts { is_edited: true, points: vec![points(BO, 2)], ..sent() }, "Next: answer 2 comments"),
+        (
+            StepFacts { is_edited: true, points: vec![OpenPoints { has_own_answer: true, ..points(BO, 2) }], ..sent() },
+            "Next: send revision 2",
+        ),
         (StepFacts { points: vec![points(ADA, 1)], ..with_bo() }, "Waiting for Bo to review revision 1"),
         (StepFacts { verdicts: vec![given(CY, RequestChanges, 1)], ..with_bo() }, "Next: make the requested changes"),
         (StepFacts { obstacle: Some(Obstacle::Check), ..with_bo() }, "Next: do the things that are left"),
         (StepFacts { obstacle: Some(Obstacle::Objection), ..sent() }, "Next: do the things that are left"),
         (StepFacts { obstacle: Some(Obstacle::CommentTime), ..sent() }, "Next: merge it after the time for comments"),
-        (StepFacts { obstacle: None, points: vec![points(BO, 1)], ..with_bo() }, "Next: merge it"),
+        (StepFacts { obstacle: None, points: vec![points(BO, 1)], ..sent() }, "Next: merge it"),
+        (StepFacts { obstacle: None, ..with_bo() }, "Waiting for Bo to review revision 1"),
+        (StepFacts { obstacle: None, is_overdue: true, ..with_bo() }, "Next: decide whether to merge without Bo"),
+        (StepFacts { obstacle: None, is_stuck: true, ..with_bo() }, "Next: decide whether to merge without Bo"),
     ] {
         assert_eq!(reads(&facts, ADA), sentence, "{facts:?}");
     }
@@ -81,7 +98,10 @@ fn an_author_is_told_what_the_proposal_needs_from_them() {
 fn answers_without_a_new_revision_pass_the_turn_to_whoever_requested_changes() {
     let objected = StepFacts { verdicts: vec![given(BO, RequestChanges, 1)], points: vec![points(BO, 2), points(CY, 1)], ..sent() };
     let all = |facts: &StepFacts| [ADA, BO, DI].map(|who| reads(facts, who));
-    assert_eq!(all(&objected), ["Next: answer 3 points", "Waiting for Ada to answer your 2 points", "Waiting for Ada to answer 3 points"]);
+    assert_eq!(
+        all(&objected),
+        ["Next: answer 3 comments", "Waiting for Ada to answer your 2 comments", "Waiting for Ada to answer 3 comments"]
+    );
     let answered = StepFacts {
         verdicts: vec![GivenVerdict { is_answered: true, ..given(BO, RequestChanges, 1) }],
         points: vec![OpenPoints { is_answered: true, ..points(BO, 2) }],
@@ -106,15 +126,20 @@ fn others_wait_for_the_reviewers_until_the_authors_hold_it_up() {
 }
 
 #[test]
-fn without_an_author_the_step_is_any_editors() {
+fn without_an_author_the_step_is_the_owners_or_the_admins_or_else_any_editors() {
+    let owned = StepFacts { authors: vec![], stand_ins: vec![person(DI)], ..sent() };
+    assert_eq!([reads(&owned, DI), reads(&owned, CY)], ["Next: ask a reviewer", "Waiting for Di to ask a reviewer"]);
     let orphan = StepFacts { authors: vec![], ..sent() };
     assert_eq!([reads(&orphan, CY), reads(&orphan, BO)], ["Next: ask a reviewer", "Waiting for an editor to ask a reviewer"]);
 }
 
 #[test]
 fn unsent_drafts_are_their_writers_step() {
-    let drafted = StepFacts { viewer: Viewer { has_drafts: true, has_answers: true, ..sent().viewer }, ..with_bo() };
-    assert_eq!([reads(&drafted, ADA), reads(&drafted, CY)], ["Next: send your answers", "Next: review revision 1"]);
+    let drafted = StepFacts { viewer: Viewer { drafts: 2, has_answers: true, ..sent().viewer }, ..with_bo() };
+    assert_eq!(
+        [reads(&drafted, ADA), reads(&drafted, CY)],
+        ["Next: send your answers", "Next: finish your review, because 2 comments are not sent"]
+    );
 }
 
 #[test]
@@ -125,7 +150,7 @@ fn reviews_are_summed_up_with_the_bad_news_first() {
         (sum(1, vec![given(BO, RequestChanges, 1), given(BO, Comment, 1), given(BO, Approve, 1)], vec![]), "Bo approved revision 1"),
         (
             sum(1, vec![given(CY, Approve, 1), given(DI, Comment, 1), given(BO, RequestChanges, 1)], vec![points(DI, 1)]),
-            "Bo requested changes on revision 1, Di commented, Cy approved (1 open point)",
+            "Bo requested changes on revision 1, Di commented, Cy approved (1 open comment)",
         ),
         (
             sum(
@@ -133,7 +158,7 @@ fn reviews_are_summed_up_with_the_bad_news_first() {
                 vec![given(BO, RequestChanges, 1), given(CY, RequestChanges, 1)],
                 vec![points(BO, 7), OpenPoints { is_blocking: true, ..points(CY, 3) }],
             ),
-            "Bo and Cy requested changes on revision 1 (10 open points, 3 blocking)",
+            "Bo and Cy requested changes on revision 1 (10 open comments, 3 blocking)",
         ),
         (
             sum(2, vec![given(BO, RequestChanges, 1), given(CY, Approve, 2)], vec![]),

@@ -10,7 +10,7 @@ use crate::thread::TurnState;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Turn {
     pub step: Step,
-    /// Empty if it falls to any editor, because no author is left.
+    /// Empty if it falls to any editor, because no author, owner or admin is left.
     pub people: Vec<Person>,
 }
 
@@ -25,8 +25,14 @@ impl StepFacts {
     pub fn turns(&self) -> Vec<Turn> {
         let mut turns = Vec::new();
         let urgent = self.step_for_the_text();
-        if let Some(step) = urgent {
-            turns.push(Turn { step, people: self.authors.clone() });
+        // Answering comes before sending.
+        if urgent == Some(Step::Send) && self.revision > 0 {
+            add(&mut turns, Step::Answer, self.answerers());
+        }
+        match urgent {
+            Some(step) if self.drivers().is_empty() => turns.push(Turn { step, people: Vec::new() }),
+            Some(step) => add(&mut turns, step, self.drivers()),
+            None => {}
         }
         if self.revision == 0 {
             return turns;
@@ -36,7 +42,7 @@ impl StepFacts {
             add(
                 &mut turns,
                 Step::Revise,
-                self.authors.iter().filter(|author| self.objections().any(|given| given.submitted.by != **author)),
+                self.drivers().iter().filter(|author| self.objections().any(|given| given.submitted.by != **author)),
             );
         }
         // Authors who edit or answer hold nothing up until somebody has requested changes.
@@ -57,8 +63,8 @@ impl StepFacts {
             _ => None,
         };
         match rest {
-            Some(step) if !turns.is_empty() => add(&mut turns, step, &self.authors),
-            _ if turns.is_empty() => turns.push(Turn { step: rest.unwrap_or(Step::MeetChecks), people: self.authors.clone() }),
+            Some(step) if !turns.is_empty() => add(&mut turns, step, self.drivers()),
+            _ if turns.is_empty() => turns.push(Turn { step: rest.unwrap_or(Step::MeetChecks), people: self.drivers().to_vec() }),
             _ => {}
         }
         self.add_drafts(&mut turns);
@@ -70,26 +76,26 @@ impl StepFacts {
         match self.obstacle {
             _ if self.conflicts > 0 => Some(Step::ResolveConflicts),
             _ if self.revision == 0 || self.is_edited => Some(Step::Send),
-            None => Some(Step::Merge),
+            None => (!self.waits_for_review()).then_some(Step::Merge),
             Some(_) => self.is_outdated.then_some(Step::Send),
         }
     }
 
-    /// Counts the points that wait for this person's answer, or for anybody's. Nobody answers their own point.
+    /// Counts the points that wait for this person's answer, or for anybody's. Nobody answers their own point, or a drafted one.
     pub(super) fn unanswered(&self, to: Option<AccountId>, from: Option<AccountId>) -> usize {
-        let authors: Vec<AccountId> = self.authors.iter().filter_map(|author| author.id).collect();
+        let authors: Vec<AccountId> = self.drivers().iter().filter_map(|author| author.id).collect();
         let waiting = self.points.iter().filter(|points| {
             let (by, assignee) = (points.by.as_ref().and_then(|by| by.id), points.assignee.as_ref().and_then(|to| to.id));
             let turn = TurnState { by, assignee, ..TurnState::default() }.whose_turn(&authors);
             let is_theirs = turn.into_iter().any(|account| Some(account) != by && to.is_none_or(|to| to == account));
-            !points.is_answered && is_theirs && (from.is_none() || from == by)
+            !points.is_answered && !self.is_drafted(points) && is_theirs && (from.is_none() || from == by)
         });
         waiting.map(|points| points.count).sum()
     }
 
     fn answerers(&self) -> impl Iterator<Item = &Person> {
         let assignees = self.points.iter().filter_map(|points| points.assignee.as_ref());
-        self.authors.iter().chain(assignees).filter(|person| self.unanswered(person.id, None) > 0)
+        self.drivers().iter().chain(assignees).filter(|person| self.unanswered(person.id, None) > 0)
     }
 
     /// Returns the requests for changes that stand on the newest revision.
@@ -131,12 +137,13 @@ impl StepFacts {
 
     /// Drafts reach nobody until they are sent, so sending them is the viewer's step unless a more pressing one sends them too.
     fn add_drafts(&self, turns: &mut Vec<Turn>) {
-        let Viewer { account, has_drafts, .. } = self.viewer;
-        let is_author = self.authors.iter().any(|author| author.id == Some(account));
+        let Viewer { account, drafts, .. } = self.viewer;
+        let is_author = self.drivers().iter().any(|author| author.id == Some(account));
         let step = match turns.iter().find(|turn| turn.is_for(self.viewer)).map(|turn| turn.step) {
             Some(Step::ResolveConflicts | Step::Send | Step::Merge | Step::Review) => return,
+            Some(Step::Answer) if is_author => return,
             _ if is_author && self.has_answers() => Step::SendAnswers,
-            _ if !is_author && has_drafts => Step::Review,
+            _ if !is_author && drafts > 0 => Step::Review,
             _ => return,
         };
         turns.insert(0, Turn { step, people: vec![Person { id: Some(account), name: String::new(), via: None }] });

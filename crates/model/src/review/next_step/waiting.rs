@@ -1,5 +1,7 @@
-//! What an open proposal waits for, in the few words of a row in the team's list. They are the same for every reader.
+//! What an open proposal waits for, in the few words of a row in the team's list and of the line under its title.
+//! They are the same for every reader.
 
+use serde::{Deserialize, Serialize};
 use time::Date;
 
 use super::StepFacts;
@@ -11,8 +13,31 @@ use crate::status::Status;
 /// The number of people that a row names before "and N others".
 const MAX_NAMED: usize = 3;
 
+/// The line under a proposal's title.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Byline {
+    /// "By Mira and Theo", "Jonas requested changes" and "Approved by Fay", as far as each is so.
+    pub facts: Vec<String>,
+    /// "Waiting for Jonas".
+    pub waiting: Option<String>,
+}
+
 impl StepFacts {
-    /// Returns "Not sent yet", "Waiting for Bo, due Friday", "5 points from Bo and Cy, 1 blocking" or "Approved by Bo".
+    pub fn byline(&self) -> Byline {
+        let authors = first_names(&self.authors, 0).map(|who| format!("By {who}"));
+        let requested = self.judged_by(Verdict::RequestChanges).map(|who| format!("{who} requested changes"));
+        let approved = self.judged_by(Verdict::Approve).map(|who| format!("Approved by {who}"));
+        let invited = self.invited_reviewers();
+        let waiting = first_names(self.awaited.iter().chain(&invited), self.more_awaited).map(|who| format!("Waiting for {who}"));
+        Byline { facts: [authors, requested, approved].into_iter().flatten().collect(), waiting }
+    }
+
+    pub(super) fn name_awaited(&self) -> Option<String> {
+        first_names(&self.awaited, self.more_awaited)
+    }
+
+    /// Returns "Not sent yet", "Waiting for Bo, due Friday", "5 comments from Bo and Cy, 1 blocking" or "Approved by Bo".
     pub fn waits_for(&self, status: Status, due: Option<Date>, today: Date) -> String {
         let approved = || self.judged_by(Verdict::Approve).map(|who| format!("Approved by {who}"));
         let requested = || self.judged_by(Verdict::RequestChanges).map(|who| format!("Changes requested by {who}"));
@@ -48,10 +73,10 @@ impl StepFacts {
         let from = who.map(|who| format!(" from {who}")).unwrap_or_default();
         Some(match (all, blocking) {
             (0, _) => return None,
-            (1, 0) => format!("1 point{from}"),
-            (1, _) => format!("1 blocking point{from}"),
-            (_, 0) => format!("{all} points{from}"),
-            _ => format!("{all} points{from}, {blocking} blocking"),
+            (1, 0) => format!("1 comment{from}"),
+            (1, _) => format!("1 blocking comment{from}"),
+            (_, 0) => format!("{all} comments{from}"),
+            _ => format!("{all} comments{from}, {blocking} blocking"),
         })
     }
 }

@@ -7,6 +7,14 @@ use super::{OutlineEntry, reading_minutes};
 /// Deeper headings start folded.
 const SHOWN_LEVELS: usize = 2;
 
+/// A shorter text is read in one go, so ticking its sections would only be work.
+const LONG_MINUTES: u32 = 10;
+
+/// Returns whether a text takes so long to read that a reviewer may want to tick its sections.
+pub fn is_long(outline: &[OutlineEntry]) -> bool {
+    reading_minutes(outline.iter().map(|entry| entry.words).sum()) > LONG_MINUTES
+}
+
 /// Returns the sections that get a row. A title with no text of its own needs none.
 pub fn listed_sections(outline: &[OutlineEntry]) -> &[OutlineEntry] {
     let headed = &outline[outline.iter().take_while(|entry| entry.level == 0).count()..];

@@ -16,7 +16,11 @@ pub struct Visit<'a> {
 }
 
 pub fn round(page: &ProposalPage, me: AccountId) -> Round {
-    Round { me, sent: page.revisions.first().filter(|_| page.state == ProposalState::InReview).map(|newest| newest.at) }
+    Round {
+        me,
+        sent: page.revisions.first().filter(|_| page.state == ProposalState::InReview).map(|newest| newest.at),
+        is_author: page.is_author(me),
+    }
 }
 
 /// Returns the view for an address that names none.
@@ -50,22 +54,22 @@ pub fn has_points_in_hand(visit: Visit<'_>) -> bool {
 pub fn answer_label(visit: Visit<'_>) -> String {
     let round = round(visit.page, visit.me);
     match visit.threads.iter().filter(|thread| thread.point_state(round) == PointState::ToAnswer).count() {
-        0 => "Answer points".into(),
-        1 => "Answer 1 point".into(),
-        count => format!("Answer {count} points"),
+        0 => "Answer".into(),
+        count => format!("Answer {count}"),
     }
+}
+
+/// Returns whether the user sees a Done or a Won't do that is not sent yet.
+pub fn has_unsent_answers(visit: Visit<'_>) -> bool {
+    visit.threads.iter().any(|thread| matches!(thread.drafted_outcome(), Some(Outcome::Done | Outcome::WontDo)))
 }
 
 /// Returns what sending does now.
 pub fn send_label(visit: Visit<'_>) -> String {
-    let is_answer = |thread: &Thread| matches!(thread.drafted_outcome(), Some(Outcome::Done | Outcome::WontDo));
     match visit.page.newest_revision() {
         None => "Send for review".into(),
         Some(newest) if visit.page.edited || visit.page.is_outdated() => format!("Send revision {}", newest + 1),
-        Some(_)
-            if matches!(visit.page.own_step(), Some(Step::Answer | Step::SendAnswers | Step::Revise))
-                || visit.threads.iter().any(is_answer) =>
-        {
+        Some(_) if matches!(visit.page.own_step(), Some(Step::Answer | Step::SendAnswers | Step::Revise)) || has_unsent_answers(visit) => {
             "Send answers".into()
         }
         Some(_) => "Send again".into(),

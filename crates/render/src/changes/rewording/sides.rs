@@ -103,7 +103,8 @@ fn collect<'t>(text: &str, tree: &'t [Block<'t>], blocks: &mut Vec<(&'t Block<'t
     }
 }
 
-fn split(text: &str, block: &Block<'_>, span: &Range<usize>) -> Vec<Range<usize>> {
+/// Returns the bytes of a block's sentences. `span` is the block without the white space around it.
+pub fn split(text: &str, block: &Block<'_>, span: &Range<usize>) -> Vec<Range<usize>> {
     let source = &text[span.clone()];
     let bounds = match block.kind {
         BlockKind::Row(_) | BlockKind::Heading(_) => vec![0, source.len()],

@@ -72,7 +72,6 @@ fn fitting<'p>(pieces: impl Iterator<Item = &'p Piece<'p>>, room: usize) -> usiz
                 _ => 1,
             },
             Content::Text(text) => text.chars().count(),
-            Content::Break => 1,
             Content::Addresses(_) => CONTEXT_CHARS,
         };
         used <= room

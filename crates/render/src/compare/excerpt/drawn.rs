@@ -2,14 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::Excerpt;
+use super::list::Found;
+use super::{Excerpt, Written};
 use crate::changes::diff::Hunk;
 use crate::drawings::diagrams::Diagrams;
 use crate::drawings::diagrams::change::{DiagramChange, Line, compare_names};
 use crate::drawings::diagrams::drawing::Drawing;
+use crate::drawings::diagrams::part::PlacedPart;
 
 /// More would bury the answer on the card.
-const MAX_LINES: usize = 6;
+pub const MAX_LINES: usize = 6;
 
 pub struct DrawnChanges<'d> {
     old: &'d Diagrams,
@@ -40,10 +42,19 @@ impl<'d> DrawnChanges<'d> {
         Self { old, new, edited: pairs.map(|(was, is)| (was.span.start, (is, DiagramChange::between(was, is)))).collect() }
     }
 
-    /// Lists the changes of a changed block, and says whether those are all.
-    pub fn list(&self, block: &Hunk) -> Option<(String, bool)> {
-        let change = self.edited.get(&self.old.drawing_at(&block.old)?.span.start)?.1.as_ref()?;
-        Some(join(&change.lines.iter().collect::<Vec<_>>()))
+    /// Lists the changed parts of a changed block, or returns `None` if only its source can show what changed.
+    pub fn list(&self, block: &Hunk, passages: &[Hunk]) -> Option<Vec<Found>> {
+        let old = self.old.drawing_at(&block.old)?;
+        let found = self.edited.get(&old.span.start)?.1.as_ref()?.lines.iter().map(|line| {
+            let is_own = |passage: &Hunk| {
+                self.old.drawing_at(&passage.old).is_some_and(|own| own.span == old.span)
+                    && self.old.part_at(&passage.old).is_none_or(|part| is_about(line, part))
+            };
+            let [was, is] = [line.sides.old, line.sides.new].map(|part| part.map_or(0..0, |part| part.span.clone()));
+            let (bytes, written) = (Hunk { old: was, new: is }, Written { html: as_name(&line.html), is_whole: true });
+            Found { bytes, written, passages: (0..passages.len()).filter(|index| is_own(&passages[*index])).collect() }
+        });
+        Some(found.collect())
     }
 
     /// Returns `None` outside Mermaid diagrams, and where only the source can show what changed.
@@ -56,18 +67,16 @@ impl<'d> DrawnChanges<'d> {
         };
         let (part, blocks) = (self.old.part_at(&passage.old), Hunk { old: old.span.clone(), new: new.span.clone() });
         let Some(change) = change else { return own.changed.then_some(DrawnPassage { own, blocks, is_whole: false }) };
-        let is_own = |line: &&Line<'_>| line.sides.old.zip(part).is_some_and(|(old, part)| old.span == part.span);
-        let (own_lines, others): (Vec<_>, Vec<_>) = change.lines.iter().partition(is_own);
-        let (list, is_whole) = join(&others);
-        if let [line] = own_lines[..] {
+        let Some(part) = part else {
+            let lines = change.lines.iter().take(MAX_LINES).map(|line| line.html.clone()).collect();
+            (own.html, own.changed) = (own.html + &join(lines, change.lines.len().saturating_sub(MAX_LINES)), true);
+            return Some(DrawnPassage { own, blocks, is_whole: change.lines.len() <= MAX_LINES });
+        };
+        let line = change.lines.iter().find(|line| is_about(line, part));
+        if let Some(line) = line {
             (own.html, own.changed) = (as_name(&line.html), true);
         }
-        if part.is_none() {
-            (own.html, own.changed) = (own.html + &list, true);
-        } else if !list.is_empty() {
-            own.nearby.push(list);
-        }
-        Some(DrawnPassage { own, blocks, is_whole })
+        Some(DrawnPassage { own, blocks, is_whole: line.is_some() && change.lines.len() == 1 })
     }
 
     /// Returns the name that goes before the source of a passage, if the passage is in a part.
@@ -84,8 +93,12 @@ fn as_name(html: &str) -> String {
     format!("<span class=\"part-name\">{html}</span>")
 }
 
-fn join(lines: &[&Line<'_>]) -> (String, bool) {
-    let more = lines.len().saturating_sub(MAX_LINES);
-    let shown = lines.iter().take(MAX_LINES).map(|line| line.html.clone()).chain((more > 0).then(|| format!("and {more} more")));
-    (shown.collect::<Vec<_>>().join("<br>"), more == 0)
+fn is_about(line: &Line<'_>, part: &PlacedPart) -> bool {
+    line.sides.old.is_some_and(|old| old.span == part.span)
+}
+
+/// Puts each line on its own, and counts the `more` that are left out.
+pub fn join(mut lines: Vec<String>, more: usize) -> String {
+    lines.extend((more > 0).then(|| format!("and {more} more")));
+    lines.join("<br>")
 }

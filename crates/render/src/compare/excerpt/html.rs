@@ -18,7 +18,7 @@ pub fn write(pieces: &[Piece<'_>]) -> String {
     let mut writer = Writer::new(None, HeadingStyle::Bold);
     for run in pieces.chunk_by(|one, other| one.0 == other.0 && one.0 != Role::Note) {
         let (start, end) = match run[0].0 {
-            Role::Context | Role::Passage | Role::Gap => ("", ""),
+            Role::Context | Role::Passage => ("", ""),
             Role::Marked => ("<mark>", "</mark>"),
             Role::Deleted => ("<del>", "</del>"),
             Role::Inserted => ("<ins>", "</ins>"),
@@ -34,7 +34,6 @@ pub fn write(pieces: &[Piece<'_>]) -> String {
             match content {
                 Content::Token(token) => write_token(&mut writer, token),
                 Content::Text(text) => escape::content(&mut writer.out, text),
-                Content::Break => writer.out.push_str("<br>"),
                 Content::Addresses(change) => write_addresses(&mut writer.out, change),
             }
         }

@@ -13,8 +13,6 @@ pub struct Pair {
     pub old: Option<Range<usize>>,
     pub new: Range<usize>,
     pub is_moved: bool,
-    /// Whether they were added where nothing was removed.
-    pub is_extra: bool,
 }
 
 /// In the order of the new text.
@@ -37,8 +35,13 @@ impl Pairs {
         self.all[..self.all.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
     }
 
+    /// Returns the blocks that have moved without another change.
+    pub fn moved(&self) -> impl Iterator<Item = Hunk> {
+        let moved = self.all.iter().filter(|pair| pair.is_moved && self.changed.iter().all(|changed| changed.new != pair.new));
+        moved.filter_map(|pair| Some(Hunk { old: pair.old.clone()?, new: pair.new.clone() }))
+    }
+
     fn collect<'c>(&mut self, changes: impl IntoIterator<Item = &'c Change<'c>>, is_moved: bool) {
-        let mut replaces = false;
         for change in changes {
             match change {
                 Change::Removed(old) | Change::MovedFrom(old) => {
@@ -46,7 +49,7 @@ impl Pairs {
                     self.changed.extend(matches!(change, Change::Removed(_)).then(|| Hunk { old: old.span.clone(), new: at..at }));
                 }
                 Change::Added(new) => {
-                    self.all.push(Pair { old: None, new: new.span.clone(), is_moved: false, is_extra: !replaces });
+                    self.all.push(Pair { old: None, new: new.span.clone(), is_moved: false });
                     self.changed.push(Hunk { old: 0..0, new: new.span.clone() });
                 }
                 Change::Same(old, new) => self.link(from_ref(*old), from_ref(*new), is_moved),
@@ -63,12 +66,11 @@ impl Pairs {
                     }
                 },
             }
-            replaces = matches!(change, Change::Removed(_)) || (replaces && matches!(change, Change::Added(_) | Change::MovedFrom(_)));
         }
     }
 
     fn link(&mut self, old: &[Block<'_>], new: &[Block<'_>], is_moved: bool) {
-        self.all.extend(span(new).map(|new| Pair { old: span(old), new, is_moved, is_extra: false }));
+        self.all.extend(span(new).map(|new| Pair { old: span(old), new, is_moved }));
     }
 }
 

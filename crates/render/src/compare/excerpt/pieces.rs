@@ -26,16 +26,12 @@ pub enum Role {
     Inserted,
     Restyled,
     Note,
-    /// What separates a new neighbour from the passage, and is never left out.
-    Gap,
 }
 
 #[derive(Clone, Copy)]
 pub enum Content<'t> {
     Token(&'t Token<'t>),
     Text(&'t str),
-    /// Between two blocks that were compared separately.
-    Break,
     Addresses(&'t AddressChange),
 }
 
@@ -63,6 +59,12 @@ impl<'t> Compared<'t> {
             _ => None,
         };
         Self { old, new, diff, label }
+    }
+
+    /// Compares two sentences word by word if they are related, and otherwise sets the one against the other.
+    pub fn of_words(old: Vec<Token<'t>>, new: Vec<Token<'t>>, is_related: bool) -> Self {
+        let by_word = is_related.then(|| WordDiff::new(&old, &new, LineEnds::Compared)).flatten();
+        Self { diff: by_word.unwrap_or_else(|| WordDiff::replacing(&old, &new)), old, new, label: None }
     }
 
     pub fn is_changed(&self) -> bool {
@@ -105,7 +107,7 @@ impl<'t> Compared<'t> {
 }
 
 /// Returns the tokens of leaves and rows, with a line break between each two.
-fn flatten<'t>(blocks: &[&'t Block<'t>]) -> Vec<Token<'t>> {
+pub fn flatten<'t>(blocks: &[&'t Block<'t>]) -> Vec<Token<'t>> {
     let mut all = Vec::new();
     for &block in blocks {
         let leaves = if block.kind.is_leaf() { from_ref(block) } else { &block.blocks[..] };

@@ -12,14 +12,12 @@ use crate::tree::{Block, BlockAnchor, BlockKind, Marks};
 
 /// Of a passage over more blocks only this many are compared, which is more than an excerpt has room for.
 pub const MAX_UNITS: usize = 24;
-/// How many new blocks are shown on each side of an unchanged passage.
-const MAX_EXTRA: usize = 3;
 /// A shorter neighbour is too often made of the missing words by chance.
 const MIN_NEIGHBOUR_WORDS: usize = 3;
 
 /// A text's innermost blocks in order, each with its fingerprint once that is needed. A table row counts as one.
 pub struct Units<'t> {
-    text: &'t str,
+    pub text: &'t str,
     all: Vec<(&'t Block<'t>, OnceCell<u64>)>,
     /// How many blocks enclose each unit.
     depths: Vec<usize>,
@@ -60,12 +58,10 @@ impl<'t> Units<'t> {
         Some(Block { kind: BlockKind::Unseen(ONLY_IN_SOURCE), anchor: BlockAnchor::None, span, blocks: Vec::new(), runs })
     }
 
-    /// Returns the heading and the bytes of the section at an offset.
-    pub fn section_at(&self, offset: usize) -> (&'t str, Range<usize>) {
-        let (above, below) = self.all.split_at(self.all.partition_point(|(block, _)| block.span.start <= offset));
-        let heading = |(block, _): &(&'t Block<'t>, _)| Some((block.section()?.name.as_str(), block.span.start));
-        let (name, start) = above.iter().rev().find_map(heading).unwrap_or_default();
-        (name, start..below.iter().find_map(heading).map_or(self.text.len(), |(_, end)| end))
+    /// Returns the heading of the section at an offset.
+    pub fn heading_at(&self, offset: usize) -> &'t str {
+        let above = &self.all[..self.all.partition_point(|(block, _)| block.span.start <= offset)];
+        above.iter().rev().find_map(|(block, _)| Some(block.section()?.name.as_str())).unwrap_or_default()
     }
 
     /// Returns the whole lines of some blocks with the blank lines after them, which a list item's range includes.
@@ -79,17 +75,6 @@ impl<'t> Units<'t> {
     pub fn touched(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.all.partition_point(|(block, _)| trimmed(self.text, &block.span).end <= range.start);
         start..self.all.partition_point(|(block, _)| block.span.start < range.end).max(start)
-    }
-
-    /// Returns the units that were added right before and right after some others, in the same section.
-    pub fn extra_around(&self, units: &Range<usize>, pairs: &Pairs) -> [Vec<&'t Block<'t>>; 2] {
-        let is_heading = |block: &Block<'_>| block.section().is_some();
-        let is_extra = |block: &&'t Block<'t>| !is_heading(block) && pairs.at(block.span.start).is_some_and(|pair| pair.is_extra);
-        let Some((first, _)) = self.all[units.clone()].first() else { return Default::default() };
-        let earlier = if is_heading(first) { &self.all[..0] } else { &self.all[..units.start] };
-        let mut before: Vec<_> = earlier.iter().rev().map(|(block, _)| *block).take_while(is_extra).take(MAX_EXTRA).collect();
-        before.reverse();
-        [before, self.all[units.end..].iter().map(|(block, _)| *block).take_while(is_extra).take(MAX_EXTRA).collect()]
     }
 
     fn fingerprint(&self, index: usize) -> Option<u64> {

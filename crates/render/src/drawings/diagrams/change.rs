@@ -21,7 +21,7 @@ pub struct DiagramChange<'d> {
 #[derive(Clone, Copy)]
 pub struct Sides<'d> {
     pub old: Option<&'d PlacedPart>,
-    new: Option<&'d PlacedPart>,
+    pub new: Option<&'d PlacedPart>,
     sign: Option<Sign>,
 }
 

@@ -3,6 +3,7 @@
 //! A request to accept names the edition of the suggestion that the person saw, and applies only if that edition is still current. The edit
 //! and the acceptance commit together.
 
+use crate::discussion::threads::replies::add_reply;
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, RejectSuggestion};
 use async_trait::async_trait;
 use bus::Hint;
@@ -12,11 +13,13 @@ use db::suggestions::SuggestionRow;
 use model::account::Caller;
 use model::anchor::FittedEdit;
 use model::error::AppError;
+use model::ids::CommentId;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::ThreadHandover;
 use model::role::Permission;
 use model::suggestion::SuggestionState;
 use model::token::Scope;
+use platform::clock::fresh_id;
 use rooms::{RangeReplacement, RoomError, TextChange};
 
 use super::locate::LocatedEdit;
@@ -56,9 +59,10 @@ impl Handle<AcceptAllSuggestions> for Service {
 
 #[async_trait]
 impl Handle<RejectSuggestion> for Service {
-    async fn handle(&self, caller: &Caller, RejectSuggestion { thread, edition }: RejectSuggestion) -> Result<()> {
+    async fn handle(&self, caller: &Caller, RejectSuggestion { thread, edition, reason }: RejectSuggestion) -> Result<()> {
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Discuss).await?;
-        let (mut change, _, thread_row) = self.change_thread(grant, thread).await?;
+        let reason = if reason.trim().is_empty() { None } else { Some(self.prepare_reply(caller, grant.team, &reason).await?) };
+        let (mut change, context, thread_row) = self.change_thread(grant, thread).await?;
         let own = thread_row.by.id == Some(caller.account);
         if !own && !change.by.role.may(Permission::Write) {
             return Err(Error::forbidden("Only an editor can reject someone else's suggestion. Reply to say why you disagree."));
@@ -74,6 +78,9 @@ impl Handle<RejectSuggestion> for Service {
         }
         if !own {
             require_edition(&row, edition)?;
+        }
+        if let Some(reason) = &reason {
+            add_reply(&mut change, &context, thread, (CommentId(fresh_id()), reason)).await?;
         }
         db::suggestions::update_state(&mut change.tx, thread, if own { SuggestionState::Withdrawn } else { SuggestionState::Rejected })
             .await?;

@@ -39,10 +39,11 @@ impl LocatedEdit {
             }
             (None, _) => Anchor::Detached,
         };
-        match self.fitted.filter(|_| is_open) {
-            Some(FittedEdit { original, replacement, .. }) => AnchoredEdit { anchor, original, replacement, words: self.words },
-            None => AnchoredEdit { anchor, original: self.edit.passage.quote, replacement: self.edit.replacement, words: None },
+        if let Some(FittedEdit { original, replacement, .. }) = self.fitted.filter(|_| is_open) {
+            return AnchoredEdit { anchor, original, replacement, words: self.words };
         }
+        let words = render::EditWords::read_stored(&self.edit.passage, &self.edit.replacement);
+        AnchoredEdit { anchor, original: self.edit.passage.quote, replacement: self.edit.replacement, words }
     }
 
     /// Returns the range where it applies, if its stored anchors are elsewhere.

@@ -23,7 +23,7 @@ use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<AnswerPoint> for Service {
-    async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body, shared }: AnswerPoint) -> Result<CommentId> {
+    async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body, shared, changes }: AnswerPoint) -> Result<CommentId> {
         let permission = if outcome == Outcome::NotYet { Permission::Judge } else { Permission::Write };
         let (grant, _) = self.authorize_thread(caller, thread, permission).await?;
         if outcome.is_from_meeting() {
@@ -31,6 +31,7 @@ impl Handle<AnswerPoint> for Service {
         }
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_answer(grant.team, Some(outcome), &body).await?;
+        let changes = if outcome == Outcome::Done { self.chosen_changes(caller, thread, &changes).await? } else { Vec::new() };
         let (mut change, context, row) = self.change_thread_in_any_state(grant, thread).await?;
         if let Some(id) = repeated_reply(&mut *change.tx, caller.account, thread, id).await? {
             return Ok(id);
@@ -39,7 +40,7 @@ impl Handle<AnswerPoint> for Service {
         if outcome != Outcome::NotYet {
             require_unresolved(&row)?;
         } else if row.by.id != Some(caller.account) {
-            return Err(Error::forbidden("Only the person who raised this point can say that it is not settled. Reply instead."));
+            return Err(Error::forbidden("Only the person who raised this comment can say that it is not settled. Reply instead."));
         }
         require_decided(&mut change, thread).await?;
         db::drafts::delete_answer(&mut change.tx, thread, caller.account, None).await?;
@@ -48,6 +49,9 @@ impl Handle<AnswerPoint> for Service {
         let id = id.unwrap_or_else(|| CommentId(fresh_id()));
         let new = NewComment { id, thread, by: caller.account, body, at: change.at };
         db::drafts::insert_reply(&mut change.tx, context.proposal, new, Some(outcome)).await?;
+        if !changes.is_empty() {
+            db::answer_changes::set_in_draft(&mut change.tx, thread, caller.account, &changes).await?;
+        }
         if shared
             && outcome != Outcome::NotYet
             && caller.token.is_none()
@@ -64,7 +68,11 @@ impl Handle<AnswerPoint> for Service {
 #[async_trait]
 impl Handle<PostReply> for Service {
     /// A program has no drafts, so its answer is posted at once. An open suggestion stays open.
-    async fn handle(&self, caller: &Caller, PostReply { thread, body, outcome, once }: PostReply) -> Result<Posted> {
+    async fn handle(&self, caller: &Caller, PostReply { thread, body, outcome, once, changes }: PostReply) -> Result<Posted> {
+        if !changes.is_empty() && outcome != Some(Outcome::Done) {
+            self.authorize_thread(caller, thread, Permission::Discuss).await?;
+            return Err(Error::invalid("changes", "Only an answer with the outcome done carries changes."));
+        }
         let repeats = if once { Repeats::Skip } else { Repeats::Post };
         let Some(outcome) = outcome else { return self.post_reply(caller, thread, None, &body, repeats).await };
         let grant = self.authorize_answer(caller, thread).await?;
@@ -73,11 +81,13 @@ impl Handle<PostReply> for Service {
         }
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_answer(grant.team, Some(outcome), &body).await?;
+        let changes = self.quoted_changes(caller, thread, &changes).await?;
         let (mut change, context, row) = self.change_thread(grant, thread).await?;
         require_open(context.state)?;
         require_unresolved(&row)?;
         if repeats == Repeats::Skip
             && let Some(earlier) = find_same_reply(&mut change, &row, (body, Some(outcome))).await?
+            && (changes.is_empty() || db::answer_changes::find_in_comment(&mut *change.tx, earlier).await? == changes)
         {
             return Ok(Posted { id: earlier.0, repeated: true });
         }
@@ -85,6 +95,9 @@ impl Handle<PostReply> for Service {
         let id = CommentId(fresh_id());
         let new = NewComment { id, thread, by: caller.account, body, at: change.at };
         db::comments::insert_with_outcome(&mut change.tx, new, outcome).await?;
+        if !changes.is_empty() {
+            db::answer_changes::set_in_comment(&mut change.tx, id, &changes).await?;
+        }
         let reply = apply_reply(&mut change, &context, thread, Some(outcome)).await?;
         notify_of_reply(&mut change, context.proposal, reply, &[]).await?;
         change.commit().await?;

@@ -13,6 +13,7 @@ use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::sentence::truncate_quote;
+use model::thread::{CarriedChange, PointDiff};
 
 use super::list::by_thread;
 use crate::blocking::run_cpu;
@@ -75,12 +76,15 @@ impl Handle<GetDebate> for Service {
 }
 
 impl Service {
-    /// Compares a settled thread's passage with the merged revision, because what later versions did to it is not this debate's outcome.
+    /// Compares a settled thread's passage and what its answer carries with the merged revision, because what later versions did to it is not this debate's outcome.
     pub(super) async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
         let merged = db::revisions::list_times(&self.db, debate.proposal).await?.pop();
         let Some((merged, _)) = merged.filter(|_| debate.standing == Standing::Settled) else { return Ok(None) };
         let diff = DiffPoints { proposal: debate.proposal, to: ComparisonSide::Revision(merged), threads: vec![debate.thread] };
-        Ok(self.handle(caller, diff).await?.into_iter().find(|diff| diff.changed).map(|diff| diff.html))
+        let Some(PointDiff { html, changed, carried, .. }) = self.handle(caller, diff).await?.pop() else { return Ok(None) };
+        let carried =
+            carried.into_iter().filter_map(|change| if let CarriedChange::Shown { html, .. } = change { Some(html) } else { None });
+        Ok(changed.then_some(html).into_iter().chain(carried).reduce(|all, next| format!("{all}<br>{next}")))
     }
 }
 

@@ -221,5 +221,6 @@ fn thread(
         suggestion,
         comments: comments.remove(&row.id).unwrap_or_default(),
         in_review: None,
+        number: row.number,
     }
 }

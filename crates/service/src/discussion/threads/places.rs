@@ -21,6 +21,7 @@ use self::texts::{AnchoredText, ThreadTexts};
 use crate::people::account_limits::Cost;
 use crate::{Handle, Result, Service};
 
+pub(super) mod answers;
 mod carry;
 mod diffs;
 mod texts;

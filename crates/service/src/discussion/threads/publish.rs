@@ -48,7 +48,7 @@ async fn require_listed(change: &mut Change, context: &ProposalContext, listed: 
     if let Some(new) = seen.iter().find(|answer| answer.by.id != Some(sender) && !listed.contains(&answer.id)) {
         return Err(Error::conflict(
             "answers-changed",
-            format!("{} has just answered a point. Read the answers, then try again.", new.by.name),
+            format!("{} has just answered a comment. Read the answers, then try again.", new.by.name),
         ));
     }
     Ok(seen.iter().map(|answer| answer.id).filter(|id| listed.contains(id)).collect())

@@ -9,7 +9,7 @@ use db::context::ProposalContext;
 use db::inbox::{DoneFilter, Notification};
 use db::threads::ThreadRow;
 use model::account::Caller;
-use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
+use model::ids::{AccountId, CommentId, ProposalId, TeamId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason, ThreadHandover};
 use model::role::Permission;
 use model::thread::{Outcome, TurnState};
@@ -48,8 +48,7 @@ impl Service {
         repeats: Repeats,
     ) -> Result<Posted> {
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Discuss).await?;
-        self.charge(caller, Cost::Comment)?;
-        let body = &self.prepare_comment(grant.team, body).await?;
+        let body = &self.prepare_reply(caller, grant.team, body).await?;
         let (mut change, context, row) = self.change_thread_in_any_state(grant, thread).await?;
         if let Some(id) = repeated_reply(&mut *change.tx, caller.account, thread, id).await? {
             return Ok(Posted { id: id.0, repeated: true });
@@ -62,15 +61,30 @@ impl Service {
         {
             return Ok(Posted { id: earlier.0, repeated: true });
         }
-        check_comment_limit(&mut *change.tx, thread).await?;
         let id = id.unwrap_or_else(|| CommentId(fresh_id()));
-        db::comments::insert(&mut change.tx, NewComment { id, thread, by: caller.account, body, at: change.at }).await?;
-        let reply = apply_reply(&mut change, &context, thread, None).await?;
-        notify_of_reply(&mut change, context.proposal, reply, &[]).await?;
+        add_reply(&mut change, &context, thread, (id, body)).await?;
         change.end_nudge(context.proposal).await?;
         change.commit().await?;
         Ok(Posted { id: id.0, repeated: false })
     }
+
+    pub(crate) async fn prepare_reply(&self, caller: &Caller, team: TeamId, body: &str) -> Result<String> {
+        self.charge(caller, Cost::Comment)?;
+        self.prepare_comment(team, body).await
+    }
+}
+
+/// Posts the caller's plain reply, passes the turn and notifies.
+pub(crate) async fn add_reply(
+    change: &mut Change,
+    context: &ProposalContext,
+    thread: ThreadId,
+    (id, body): (CommentId, &str),
+) -> Result<()> {
+    check_comment_limit(&mut *change.tx, thread).await?;
+    db::comments::insert(&mut change.tx, NewComment { id, thread, by: change.by.account, body, at: change.at }).await?;
+    let reply = apply_reply(change, context, thread, None).await?;
+    notify_of_reply(change, context.proposal, reply, &[]).await
 }
 
 /// Acting in a thread ends the caller's turn in it.

@@ -111,6 +111,7 @@ pub async fn decide(change: &mut Change, arrival: &Arrival, seq: i64, summary: &
     let version = NewVersion { design, number, title, text, content_hash, pictures, sections, update: state, state, at };
     db::decisions::insert_version(&mut change.tx, version).await?;
     let decision = NewDecision {
+        awaited: &[],
         design,
         version: number,
         proposal,

@@ -120,7 +120,7 @@ impl RowWriter<'_> {
 fn status(design: &DesignSummary) -> RowStatus {
     match (design.closed_as, &design.current) {
         (Some(_), _) => RowStatus::Proposal(Status::of(ProposalState::Closed, design.closed_as)),
-        (None, Some(current)) if design.state == DesignState::Proposed => RowStatus::Proposal(current.status),
+        (None, Some(current)) if design.state == DesignState::Proposed => RowStatus::Proposal(current.status.shown(current.awaited)),
         _ => RowStatus::Design(design.state),
     }
 }

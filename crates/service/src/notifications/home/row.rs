@@ -5,14 +5,13 @@ use db::inbox::InboxRow;
 use model::account::Membership;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
-use model::inbox::{InboxItem, InboxReason};
-use model::next_step::{NextStep, Step, StepFacts};
+use model::inbox::{InboxItem, InboxReason, QuestionTurn};
+use model::next_step::{NextStep, STUCK_AFTER, Step, StepFacts};
 use model::role::Permission;
 use model::sentence::{say_day, truncate_quote};
 use model::status::Status;
 use time::{Date, OffsetDateTime};
 
-use super::STUCK_AFTER;
 use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
 use crate::notifications::inbox::inbox_item;
 use crate::notifications::links::proposal_address;
@@ -33,25 +32,43 @@ pub(super) struct Listed<'a> {
 }
 
 impl Listed<'_> {
-    /// `turn` is the entry that makes it the viewer's turn.
+    /// `turn` is the viewer's entry with a request or with news.
     pub fn describe(&self, turn: Option<InboxRow>) -> HomeRow {
         let mut row = self.plain_row();
-        if turn.is_some() || self.row.follow_up.is_some() {
-            if row.section != Section::Ready {
-                row = HomeRow { section: Section::NeedsYou, action: None, deadline: None, ..row };
-            }
-            if let Some(turn) = turn {
-                self.add_turn(&mut row, turn);
-            }
-            self.add_follow_up(&mut row);
+        if row.section != Section::Ready && self.needs_viewer(turn.as_ref()) {
+            let action = (self.own_step() == Some(Step::Merge)).then_some(RowAction::Merge);
+            row = HomeRow { section: Section::NeedsYou, action, deadline: None, ..row };
         }
+        if let Some(turn) = turn {
+            self.add_turn(&mut row, turn);
+        } else if self.status == Status::Draft && self.own_step() == Some(Step::Send) {
+            row.sentence = "Your draft".into();
+        }
+        self.add_follow_up(&mut row);
         row
+    }
+
+    /// Waiting for the time for comments is nothing that anybody can do.
+    fn own_step(&self) -> Option<Step> {
+        self.next.as_ref().filter(|next| next.is_yours && next.step != Step::MergeLater).map(|next| next.step)
+    }
+
+    /// Returns whether the viewer has something to do. A step that they have marked as done counts only if nothing else would bring it up.
+    fn needs_viewer(&self, turn: Option<&InboxRow>) -> bool {
+        let asks = |turn: &InboxRow| {
+            turn.detail.question == Some(QuestionTurn::Asked) || turn.detail.look || turn.reason == InboxReason::AccessAsked
+        };
+        let is_unannounced = |facts: &StepFacts| facts.viewer.drafts > 0 || facts.authors.is_empty() || self.status == Status::Draft;
+        let has_step =
+            self.own_step().is_some_and(|step| turn.is_some() || step == Step::Merge || self.facts.as_ref().is_some_and(is_unannounced));
+        has_step || turn.is_some_and(asks) || self.row.follow_up.is_some()
     }
 
     /// Returns the row as somebody sees it from whom it needs nothing.
     fn plain_row(&self) -> HomeRow {
         let Self { row, status, team, .. } = self;
-        let (section, sentence) = match status {
+        let awaited = *status == Status::Ready && self.facts.as_ref().is_some_and(|facts| !facts.awaited.is_empty());
+        let (section, sentence) = match status.shown(awaited) {
             Status::Ready => (Section::Ready, self.with_next_step(self.facts.as_ref().and_then(StepFacts::sum_up_reviews))),
             Status::InReview | Status::ChangesRequested if self.is_stuck() => (Section::Stuck, self.with_next_step(None)),
             Status::Draft | Status::InReview | Status::ChangesRequested => (Section::Waiting, self.with_next_step(None)),
@@ -81,6 +98,7 @@ impl Listed<'_> {
             place: if row.is_change { format!("Changes D-{} · {}", row.design, team.name) } else { team.name.clone() },
             sentence,
             status: *status,
+            awaited,
             at: row.moved_at,
             deadline,
             link: if *status == Status::Accepted { self.design_link() } else { self.proposal_link() },

@@ -90,7 +90,7 @@ impl News {
         let next = facts.next_step();
         let is_named = self.rows.iter().any(|row| news::names_step(row.reason, &next));
         let (lead, action) = match next.is_yours.then_some(next.step) {
-            Some(Step::Answer) => (Some(facts.say_points_to_answer()), "Answer the points"),
+            Some(Step::Answer) => (Some(facts.say_points_to_answer()), "Answer the comments"),
             Some(Step::Review) => (None, "Start your review"),
             Some(Step::Check) => (None, "Check the answers"),
             Some(Step::Merge) => (None, "Open to merge"),

@@ -51,7 +51,8 @@ impl News {
         body[0].spans.extend(tag.into_iter().flat_map(|tag| [Span::plain(" "), tag]));
         statements.dedup_by(|a, b| a.words == b.words);
         body.extend(statements.iter().take(MAX_STATEMENTS).flat_map(|said| quote(&said.words, links)));
-        for (is_point, limit, noun) in [(true, MAX_POINTS, "point"), (false, MAX_COMMENTS, "comment")] {
+        let mut rest = 0;
+        for (is_point, limit) in [(true, MAX_POINTS), (false, MAX_COMMENTS)] {
             let mut remarks = self.remarks.iter().filter(|remark| remark.by == *person && remark.is_point == is_point);
             for remark in remarks.by_ref().take(limit) {
                 let entry = self.rows.iter().find(|row| row.thread == Some(remark.thread));
@@ -59,9 +60,10 @@ impl News {
                 let label = if is_point && self.subject.is_author { "Answer" } else { "Reply" };
                 body.extend(remark_lines(remark, Span::link(label, &link), links));
             }
-            if let count @ 1.. = remarks.count() {
-                body.push(more(&format!("{count} more {noun}{} from {}", if count == 1 { "" } else { "s" }, person.name), page));
-            }
+            rest += remarks.count();
+        }
+        if rest > 0 {
+            body.push(more(&format!("{rest} more comment{} from {}", if rest == 1 { "" } else { "s" }, person.name), page));
         }
         body
     }

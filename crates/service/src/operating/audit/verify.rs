@@ -17,7 +17,7 @@ use crate::{Error, Result, Service};
 const BATCH_SIZE: i64 = 200;
 
 /// Fields that an entry has only if its decision has them, so that adding one afterwards is noticed.
-const OPTIONAL: [&str; 5] = ["summary", "outcomes", "via", "imported", "pictures"];
+const OPTIONAL: [&str; 6] = ["summary", "outcomes", "awaited", "via", "imported", "pictures"];
 
 /// The newest entry of a team's audit log.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use api::proposals::{CloseProposal, MergeProposal, SendForReview};
 use api::reviews::SubmitReview;
 use api::standing::RetireRisk;
 use api::texts::{EditText, TextEdit};
-use api::threads::{AnswerPoint, CommentOnQuote, Reply, ResolveThread};
+use api::threads::{AnswerPoint, CommentOnQuote, OfferChanges, Reply, ResolveThread};
 use db::teams::TeamRow;
 use futures::future::join_all;
 use model::account::Caller;
@@ -18,7 +18,7 @@ use model::decision::{Fate, ThreadOutcome};
 use model::design::DesignState;
 use model::ids::{ProposalId, RiskId, ThreadId};
 use model::proposal::ClosedAs;
-use model::thread::Outcome;
+use model::thread::{ChangeChoice, OfferedChange, Outcome};
 use sample::{Act, Kept, Point, Scene, Who};
 use time::{Duration, OffsetDateTime};
 use tokio::sync::Semaphore;
@@ -120,13 +120,8 @@ impl DesignReplay<'_> {
             Act::Reply(point, body) => {
                 past.handle(by, Reply { id: None, thread: self.thread(point)?, body: body.into() }).await?;
             }
-            Act::Answer(point, body) => {
-                past.handle(
-                    by,
-                    AnswerPoint { id: None, thread: self.thread(point)?, outcome: Outcome::Done, body: body.into(), shared: false },
-                )
-                .await?;
-            }
+            Act::Answer(point, body) => self.answer(past, by, point, (body, &[])).await?,
+            Act::AnswerWith(point, body, quotes) => self.answer(past, by, point, (body, quotes)).await?,
             Act::Resolve(point) => past.handle(by, ResolveThread { thread: self.thread(point)?, resolved: true }).await?,
             Act::Review(verdict, summary) => {
                 past.handle(
@@ -181,6 +176,17 @@ impl DesignReplay<'_> {
                 due: Some((past.clock.now() + Duration::days(days.into())).date().to_string()),
             },
         })
+    }
+
+    /// Ticks the changes that show one of the quotes, as an author does on the card.
+    async fn answer(&self, past: &Service, by: &Caller, point: Point, (body, quotes): (&str, &[&str])) -> Result<()> {
+        let (thread, mut changes) = (self.thread(point)?, ChangeChoice::default());
+        if !quotes.is_empty() {
+            let offered = past.handle(by, OfferChanges { thread, choice: ChangeChoice::default() }).await?;
+            let is_quoted = |change: &OfferedChange| quotes.iter().any(|quote| change.html.contains(quote));
+            changes.ticked = offered.into_iter().filter(is_quoted).map(|change| change.name).collect();
+        }
+        past.handle(by, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: body.into(), shared: false, changes }).await.map(drop)
     }
 
     fn thread(&self, point: Point) -> Result<ThreadId> {

@@ -69,13 +69,13 @@ impl Service {
             ("Owns the changes labelled {}.", labels.iter().map(|label| format!("#{label}")).collect()),
             ("Is the only reader of {}.", named(|design| design.is_only_reader)),
             ("Has drafts or open proposals in {}.", named(|design| design.has_proposals)),
-            ("Has open points or follow-ups in {}.", named(|design| design.has_points)),
+            ("Has open comments or follow-ups in {}.", named(|design| design.has_points)),
             ("Is asked to review {}.", named(|design| design.has_reviews)),
         ]);
         let mut notes = sentences([
             ("A successor becomes a reader of the restricted {}.", named(|design| design.restricted && is_theirs(design))),
             ("Their guest links stop working: {}.", designs.iter().filter(|design| !design.guests.is_empty()).map(with_guests).collect()),
-            ("Their blocking points in {} stay open until somebody resolves them.", named(|design| design.blocks)),
+            ("Their blocking comments in {} stay open until somebody resolves them.", named(|design| design.blocks)),
         ]);
         notes.extend(self.describe_connections(team.id, account, viewer).await?);
         let successors = if passes_on.is_empty() { Vec::new() } else { db::holdings::list_successors(&self.db, team.id, account).await? };

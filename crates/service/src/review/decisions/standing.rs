@@ -47,13 +47,22 @@ impl Service {
             return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, imported, ..Standing::default() });
         };
         let approvers = self.load_approvers(first).await?;
+        let (authors, awaited) = (self.hide_former(&first.authors).await?, self.load_awaited(&first.awaited).await?);
         let mut amendments: Vec<Amendment> = later.iter().rev().map(amendment).collect();
         if let Some((newest, brief)) = amendments.first_mut().zip(later.last()) {
             newest.approvers = self.load_approvers(brief).await?;
+            (newest.authors, newest.awaited) = (self.hide_former(&brief.authors).await?, self.load_awaited(&brief.awaited).await?);
         }
         let is_writable = db::designs::find(&self.db, design).await?.is_some_and(|design| !design.archived);
         Ok(Standing {
-            first: Some(FirstDecision { summary: first.summary.clone(), approvers, imported: first.imported, at: first.at }),
+            first: Some(FirstDecision {
+                summary: first.summary.clone(),
+                approvers,
+                authors,
+                awaited,
+                imported: first.imported,
+                at: first.at,
+            }),
             refusal: None,
             imported,
             risks: self.load_risks(design, &decisions).await?,
@@ -67,11 +76,24 @@ impl Service {
 
     /// Names are those of the merge, unless the account has been deleted.
     pub(super) async fn load_approvers(&self, decision: &DecisionBrief) -> sqlx::Result<Vec<Person>> {
-        let counted: Vec<&Person> = decision.votes.iter().filter(|vote| vote.counted).map(|vote| &vote.by).collect();
-        let accounts: Vec<AccountId> = counted.iter().filter_map(|person| person.id).collect();
+        self.hide_former(&decision.votes.iter().filter(|vote| vote.counted).map(|vote| vote.by.clone()).collect::<Vec<_>>()).await
+    }
+
+    /// A deleted account still counts, because the merge did go ahead without somebody.
+    pub(super) async fn load_awaited(&self, accounts: &[AccountId]) -> sqlx::Result<Vec<Person>> {
+        if accounts.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut people = self.hide_former(&db::decisions::list_people(&self.db, accounts).await?).await?;
+        people.resize_with(accounts.len(), former_member);
+        Ok(people)
+    }
+
+    async fn hide_former(&self, people: &[Person]) -> sqlx::Result<Vec<Person>> {
+        let accounts: Vec<AccountId> = people.iter().filter_map(|person| person.id).collect();
         let existing = db::accounts::filter_existing(&self.db, &accounts).await?;
         let shown = |person: &Person| if person.id.is_some_and(|id| existing.contains(&id)) { person.clone() } else { former_member() };
-        Ok(counted.into_iter().map(shown).collect())
+        Ok(people.iter().map(shown).collect())
     }
 
     /// With a `version`, it leaves out what is done and belongs to another.
@@ -98,5 +120,7 @@ fn amendment(DecisionBrief { version, proposal, title, summary, proposer, at, ..
         by: proposer.clone(),
         at: *at,
         approvers: Vec::new(),
+        authors: Vec::new(),
+        awaited: Vec::new(),
     }
 }

@@ -26,6 +26,8 @@ pub(super) async fn decision(
         author.via = tokens.iter().find(|(account, _)| author.id == Some(*account)).map(|(_, via)| via.clone());
     }
     let suggesters = db::suggestions::list_credited(&mut *change.tx, context.proposal).await?;
+    let mut awaited = db::review_requests::list_awaited(&mut *change.tx, context.proposal).await?;
+    awaited.sort_unstable();
     let new = NewDecision {
         design: context.design,
         version: *version,
@@ -41,6 +43,7 @@ pub(super) async fn decision(
         summary,
         outcomes,
         imported: None,
+        awaited: &awaited,
         by: change.by.account,
         at: change.at,
     };

@@ -6,7 +6,7 @@ use db::inbox::DoneFilter;
 use model::account::Caller;
 use model::approval::is_current;
 use model::ids::{AccountId, ProposalId, ReviewId};
-use model::inbox::{InboxReason, MentionContext};
+use model::inbox::{InboxDetail, InboxReason, MentionContext};
 use model::input::markdown_fields;
 use model::role::Permission;
 use serde_json::json;
@@ -40,7 +40,11 @@ impl Handle<DismissReview> for Service {
         let submitted = require_current(&mut change.tx, proposal, review).await?.submitted;
         db::reviews::dismiss(&mut change.tx, review, caller.account, reason, change.at).await?;
         restore_turn(&mut change, proposal, submitted.by.id).await?;
-        change.notify_named(proposal, MentionContext::Reason, reason, &[]).await?;
+        let reviewer = Vec::from_iter(submitted.by.id.filter(|reviewer| *reviewer != caller.account));
+        let (revision, quote) = (Some(submitted.revision), Some(render::strip_mentions(reason)));
+        let detail = InboxDetail { dismissed: true, revision, quote, ..InboxDetail::default() };
+        change.notify(&reviewer, change.notification(proposal, InboxReason::DesignChanged, &detail)).await?;
+        change.notify_named(proposal, MentionContext::Reason, reason, &reviewer).await?;
         let what = json!({ "proposal": proposal, "revision": submitted.revision, "of": { "id": submitted.by.id }, "verdict": submitted.verdict, "reason": reason });
         change.audit("verdict_dismissed", what);
         change.commit().await

@@ -78,7 +78,7 @@ async fn drafts_are_published_with_the_review_as_one_inbox_entry(db: PgPool) {
     world.write(&world.ada, proposal, &longer).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
 
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (2 open points, 1 blocking)"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (2 open comments, 1 blocking)"]);
     assert_eq!(world.stored_turns(&world.ada).await, ["Bo requested changes on revision 1 with 2 comments"]);
     let published = threads(&world, &world.ada, proposal).await;
     assert_eq!(
@@ -120,7 +120,7 @@ async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool)
 
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
     let told = ["Bo reviewed revision 1 with 1 comment and 2 suggestions", "Cy commented on “twice”"];
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo reviewed revision 1 (3 open points)"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo reviewed revision 1 (3 open comments)"]);
     assert_eq!(world.stored_turns(&world.ada).await, told, "once, whatever came with it");
     assert_eq!(world.your_turn(&world.cy).await, ["Bo replied on “twice”"]);
     assert_eq!(

@@ -84,7 +84,7 @@ async fn every_reason_notifies_the_people_it_mentions(db: PgPool) {
         .await
         .unwrap();
     service.call(&world.ada, CloseProposal::new(world.sent_proposal().await, reason)).await.unwrap();
-    // The override made its proposal ready, so that row comes last.
-    let told = ["Ada", "Di", "Bo", "Di"].map(|who| format!("{who} mentioned you: “{reason}”"));
+    // The override made its proposal ready, and the closed one is decided, so those rows come first and last.
+    let told = ["Di", "Di", "Bo", "Ada"].map(|who| format!("{who} mentioned you: “{reason}”"));
     assert_eq!(world.your_turn(&world.cy).await, told);
 }

@@ -1,5 +1,6 @@
 //! Where threads stand in a proposal's texts after their passages were rewritten, moved or deleted.
 
+mod answers;
 mod diffs;
 
 use api::proposals::{MergeProposal, RefreshProposal};

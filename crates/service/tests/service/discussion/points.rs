@@ -14,7 +14,7 @@ use sqlx::PgPool;
 use testkit::world::{TEXT, World, conflict_code, invalid_field};
 
 async fn answer(world: &World, who: &Caller, thread: ThreadId, outcome: Outcome, body: &str) -> Result<CommentId> {
-    world.service.call(who, AnswerPoint { id: None, thread, outcome, body: body.into(), shared: false }).await
+    world.service.call(who, AnswerPoint::new(thread, outcome, body)).await
 }
 
 async fn seen_by(world: &World, who: &Caller, proposal: ProposalId, thread: ThreadId) -> Thread {
@@ -47,8 +47,8 @@ async fn answers_stay_private_until_they_go_out_with_the_revision_as_one_notific
     let thread = seen_by(&world, &world.bo, proposal, done).await;
     let said: Vec<_> = thread.comments.iter().map(|comment| (comment.outcome, comment.body.as_str())).collect();
     assert_eq!((said, thread.yours), (vec![(None, "Why?"), (Some(Outcome::Done), "")], true));
-    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your points and asked you to review revision 2"]);
-    assert_eq!(world.your_turn(&world.cy).await, ["Ada answered one of your points"]);
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your comments and asked you to review revision 2"]);
+    assert_eq!(world.your_turn(&world.cy).await, ["Ada answered one of your comments"]);
     assert!(world.your_turn(&world.ada).await.is_empty());
 }
 
@@ -68,7 +68,7 @@ async fn answers_to_an_unchanged_text_wait_in_the_inbox_until_they_are_checked(d
     let rows = world.turn_rows(&world.bo).await;
     assert!(rows[0].link.ends_with("/designs/1/review"), "{rows:?}");
     for thread in threads {
-        assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your points"]);
+        assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your comments"]);
         world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     }
     assert!(world.your_turn(&world.bo).await.is_empty());
@@ -103,7 +103,7 @@ async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_wo
     edit("").await;
     world.end_turns(&world.bo).await;
     world.service.call(&world.ada, PublishDraft { thread: ThreadId(comment.0) }).await.unwrap();
-    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the point on “twice”"]);
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the comment on “twice”"]);
     edit("See the table.").await;
     edit("").await;
     let stored: String = sqlx::query_scalar("select body from comments where id = $1").bind(comment.0).fetch_one(&world.db).await.unwrap();

@@ -34,7 +34,7 @@ async fn a_repeat_adds_nothing_even_after_its_draft_was_published(db: PgPool) {
         assert_eq!(service.call(bo, Reply { id: Some(reply), thread, body: body() }).await, Ok(reply));
         assert_eq!(service.call(bo, DraftReply { id: Some(kept), thread, body: body() }).await, Ok(kept));
         assert_eq!(
-            service.call(bo, AnswerPoint { id: Some(answer), thread, outcome: Outcome::NotYet, body: body(), shared: false }).await,
+            service.call(bo, AnswerPoint { id: Some(answer), ..AnswerPoint::new(thread, Outcome::NotYet, body()) }).await,
             Ok(answer)
         );
         assert_eq!(service.call(bo, start(drafted, proposal, true)).await, Ok(drafted));

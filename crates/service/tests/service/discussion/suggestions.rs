@@ -207,10 +207,18 @@ async fn a_rejected_suggestion_can_be_discussed_and_reopened(db: PgPool) {
     let proposal = world.draft_proposal().await;
     let id = world.suggest(proposal, "twice", "once").await;
     assert_eq!(conflict_code(world.service.call(&world.ada, ResolveThread { thread: id, resolved: true }).await), "undecided");
-    assert_eq!(conflict_code(world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 2 }).await), "edition");
-    world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 1 }).await.unwrap();
+    assert_eq!(
+        conflict_code(world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 2, reason: String::new() }).await),
+        "edition"
+    );
+    world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 1, reason: "Two zones.".into() }).await.unwrap();
+    let said: Vec<String> = sqlx::query_scalar("select body from comments where body <> ''").fetch_all(&world.db).await.unwrap();
+    assert!(said.contains(&"Two zones.".into()), "{said:?}");
     assert_eq!(suggestion(&world, proposal, id).await.state, SuggestionState::Rejected);
-    assert_eq!(conflict_code(world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 1 }).await), "decided");
+    assert_eq!(
+        conflict_code(world.service.call(&world.ada, RejectSuggestion { thread: id, edition: 1, reason: String::new() }).await),
+        "decided"
+    );
     world.service.call(&world.bo, Reply { id: None, thread: id, body: "Once is enough.".into() }).await.unwrap();
     assert_eq!(world.your_turn(&world.ada).await.first().map(String::as_str), Some("Bo replied on “twice”"));
     world.service.call(&world.bo, ResolveThread { thread: id, resolved: false }).await.unwrap();
@@ -234,7 +242,7 @@ async fn every_use_case_checks_the_role(db: PgPool) {
         assert!(refused(suggest(&world, who, proposal, new_thread_id(), vec![other.clone()]).await.map(drop)));
         assert!(refused(world.service.call(who, AcceptSuggestion { thread: id, edition: 1 }).await));
         assert!(refused(world.service.call(who, AcceptAllSuggestions { proposal }).await.map(drop)));
-        assert!(refused(world.service.call(who, RejectSuggestion { thread: id, edition: 1 }).await));
+        assert!(refused(world.service.call(who, RejectSuggestion { thread: id, edition: 1, reason: String::new() }).await));
     }
     // A commenter can suggest and withdraw. Only people who may write can decide.
     assert!(matches!(world.service.call(&world.bo, AcceptSuggestion { thread: id, edition: 1 }).await, Err(AppError::Forbidden(_))));
@@ -242,8 +250,11 @@ async fn every_use_case_checks_the_role(db: PgPool) {
     let cys = new_thread_id();
     let edits = vec![world.suggested_edit(proposal, "table", "file").await];
     suggest(&world, &world.cy, proposal, cys, edits).await.unwrap();
-    assert!(matches!(world.service.call(&world.bo, RejectSuggestion { thread: cys, edition: 1 }).await, Err(AppError::Forbidden(_))));
-    world.service.call(&world.bo, RejectSuggestion { thread: id, edition: 1 }).await.unwrap();
+    assert!(matches!(
+        world.service.call(&world.bo, RejectSuggestion { thread: cys, edition: 1, reason: String::new() }).await,
+        Err(AppError::Forbidden(_))
+    ));
+    world.service.call(&world.bo, RejectSuggestion { thread: id, edition: 1, reason: String::new() }).await.unwrap();
     assert_eq!(suggestion(&world, proposal, id).await.state, SuggestionState::Withdrawn);
     assert_eq!(world.text(proposal).await, TEXT);
 }

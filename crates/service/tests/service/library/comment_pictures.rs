@@ -76,7 +76,7 @@ async fn the_other_authors_see_the_picture_of_a_shared_answer(db: PgPool) {
     world.send(proposal).await.unwrap();
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     let picture = &upload(world, &world.di).await;
-    let answer = |shared| AnswerPoint { id: None, thread, outcome: Outcome::Done, body: markdown(picture), shared };
+    let answer = |shared| AnswerPoint { shared, ..AnswerPoint::new(thread, Outcome::Done, markdown(picture)) };
     world.service.call(&world.di, answer(false)).await.unwrap();
     world.service.call(&world.ada, answer(true)).await.unwrap();
     assert_eq!(viewers(world, picture).await, "Di", "Ada had only the address");

@@ -94,7 +94,7 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
         [
             "Not sent yet",
             "Waiting for Bo",
-            "2 points from Bo and Cy, 1 blocking",
+            "2 comments from Bo and Cy, 1 blocking",
             "Approved by Bo",
             "Not this year.",
             "A duplicate.",

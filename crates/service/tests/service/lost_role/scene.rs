@@ -227,6 +227,11 @@ impl Scene {
         self.world.service.call(&self.world.di, StartThread { id: None, thread: self.new_thread(false) }).await.unwrap()
     }
 
+    pub async fn own_done(&self) {
+        let done = api::threads::AnswerPoint::new(self.own_thread().await, model::thread::Outcome::Done, "");
+        self.world.service.call(&self.world.di, done).await.unwrap();
+    }
+
     pub async fn thread_by_token(&self) {
         self.own_thread().await;
         sqlx::raw_sql("update comments set via = 'agent'; update events set via = 'agent'").execute(&self.world.db).await.unwrap();

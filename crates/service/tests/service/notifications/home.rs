@@ -62,7 +62,7 @@ fn send_to(proposal: ProposalId, reviewer: &Caller) -> SendForReview {
 async fn a_proposal_has_one_row_and_one_status_all_the_way(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    assert_row(&world, &world.ada, Waiting, "Next: send it for review").await;
+    assert_row(&world, &world.ada, NeedsYou, "Your draft").await;
     assert_status(&world, Status::Draft).await;
 
     world.send(proposal).await.unwrap();
@@ -73,14 +73,14 @@ async fn a_proposal_has_one_row_and_one_status_all_the_way(db: PgPool) {
     world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
     world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
-    assert_row(&world, &world.ada, NeedsYou, "Bo requested changes on revision 1 (2 open points) · Next: answer 2 points").await;
-    assert_row(&world, &world.bo, Waiting, "Waiting for Ada to answer your point").await;
+    assert_row(&world, &world.ada, NeedsYou, "Bo requested changes on revision 1 (2 open comments) · Next: answer 2 comments").await;
+    assert_row(&world, &world.bo, Waiting, "Waiting for Ada to answer your comment").await;
     assert_eq!((counter(&world, &world.ada).await, counter(&world, &world.bo).await), (1, 0));
     assert_status(&world, Status::ChangesRequested).await;
 
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(
-        assert_row(&world, &world.ada, Ready, "Bo approved revision 1 (2 open points) · Next: merge it").await.action,
+        assert_row(&world, &world.ada, Ready, "Bo approved revision 1 (2 open comments) · Next: merge it").await.action,
         Some(RowAction::Merge)
     );
     assert_eq!(only_row(&world, &world.bo).await.action, None, "a commenter cannot merge");
@@ -170,7 +170,7 @@ async fn after_a_request_for_changes_a_nudge_goes_to_the_author(db: PgPool) {
 #[testkit::test]
 async fn marking_a_row_as_done_ends_all_its_turns_and_can_be_undone(db: PgPool) {
     let world = World::new(db).await;
-    let proposal = world.draft_proposal().await;
+    let proposal = world.sent_proposal().await;
     for quote in ["twice", "One table"] {
         world.start_thread(&world.bo, proposal, quote, Kind::Question).await;
     }
@@ -209,7 +209,7 @@ async fn an_owner_hears_of_a_change_under_its_own_title(db: PgPool) {
     assert_eq!(
         (row.section, row.title.as_str(), row.place.as_str(), row.sentence.as_str()),
         (
-            NeedsYou,
+            Waiting,
             "Two tables",
             "Changes D-1 · payments",
             "Cy sent a change to your design for review · Waiting for Bo to review revision 1"
@@ -279,7 +279,7 @@ async fn a_successor_has_the_turns_until_the_opener_sends_a_revision(db: PgPool)
     world.end_turns(di).await;
     world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
-    assert_row(&world, &world.bo, Waiting, "Waiting for Di to answer your point").await;
+    assert_row(&world, &world.bo, Waiting, "Waiting for Di to answer your comment").await;
     assert_eq!(only_row(&world, di).await.section, NeedsYou);
     let page = async || world.service.call(di, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap();
     assert_eq!(page().await.main_action(di.account), Some(model::next_step::MainAction::Answer));

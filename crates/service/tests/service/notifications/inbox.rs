@@ -154,7 +154,7 @@ async fn the_review_board_shows_who_else_a_proposal_waits_for(db: PgPool) {
     assert_eq!(owed().await, NOTHING, "Bo, who was asked, is among the reviewers");
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
-    assert_eq!(owed().await, ["Ada: Bo requested changes on revision 1 (1 open point)"], "what has waited longest");
+    assert_eq!(owed().await, ["Ada: Bo requested changes on revision 1 (1 open comment)"], "what has waited longest");
     world.write(&world.ada, proposal, &format!("Ask [@Cy](/teams/payments/people#person-{}).\n", world.cy.account)).await;
     world.send(proposal).await.unwrap();
     assert_eq!(owed().await, ["Ada: Cy commented on “twice”", "Cy: Ada mentioned Cy in revision 2"]);

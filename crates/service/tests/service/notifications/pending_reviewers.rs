@@ -135,7 +135,7 @@ async fn a_review_with_its_comments_is_one_inbox_entry_for_the_author(db: PgPool
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     let lines = ["Bo requested changes on revision 1 with 2 comments and 1 suggestion", "Cy commented on “payment”"];
     assert_eq!(world.stored_turns(&world.ada).await, lines);
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (4 open points)"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (4 open comments)"]);
 }
 
 #[testkit::test]

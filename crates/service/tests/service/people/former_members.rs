@@ -42,7 +42,7 @@ async fn a_deleted_accounts_text_revisions_and_comments_stay_without_its_name(db
     assert!(threads.iter().all(|thread| thread.comments[0].by == former_member() && !thread.comments[0].mine));
     assert!(threads.iter().any(|thread| thread.resolved.as_ref().is_some_and(|resolved| resolved.by == former_member())));
     let gate = world.service.call(&world.vi, GetGate { proposal }).await.unwrap();
-    assert!(gate.unmet_reasons().contains("A blocking point started by former member is open."), "{}", gate.unmet_reasons());
+    assert!(gate.unmet_reasons().contains("A blocking comment started by former member is open."), "{}", gate.unmet_reasons());
     assert_eq!(world.your_turn(&world.bo).await, ["former member asked you to review revision 1"]);
     assert_eq!(world.turn_rows(&world.bo).await[0].by, former_member());
 }

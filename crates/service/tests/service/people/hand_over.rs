@@ -56,7 +56,7 @@ async fn the_list_names_only_what_its_viewer_can_read(db: PgPool) {
         "Owns the changes labelled #billing.",
         "Is the only reader of D-2.",
         "Has drafts or open proposals in D-1 “Ledger” and D-2.",
-        "Has open points or follow-ups in D-1 “Ledger”.",
+        "Has open comments or follow-ups in D-1 “Ledger”.",
     ];
     assert_eq!(holdings.passes_on, expected);
     assert_eq!(holdings.notes, ["A successor becomes a reader of the restricted D-2."]);

@@ -23,7 +23,7 @@ async fn with_point(db: PgPool) -> (World, ProposalId, ThreadId) {
 }
 
 async fn done(world: &World, who: &Caller, thread: ThreadId) -> CommentId {
-    world.service.call(who, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: "Fixed.".into(), shared: true }).await.unwrap()
+    world.service.call(who, AnswerPoint { shared: true, ..AnswerPoint::new(thread, Outcome::Done, "Fixed.") }).await.unwrap()
 }
 
 async fn answerers(world: &World, who: &Caller, proposal: ProposalId) -> String {
@@ -51,7 +51,7 @@ async fn whoever_sends_sends_the_answers_that_they_saw_under_their_writers_names
     done(&world, ada, thread).await;
     send(ada, Some(vec![theirs])).await.unwrap();
     assert_eq!(answerers(&world, &world.bo, proposal).await, "Di Ada");
-    assert_eq!(world.stored_turns(&world.bo).await, ["Ada answered one of your points and asked you to review revision 1"]);
+    assert_eq!(world.stored_turns(&world.bo).await, ["Ada answered one of your comments and asked you to review revision 1"]);
 }
 
 #[testkit::test]

@@ -122,7 +122,7 @@ async fn a_decision_shows_suggestions_and_their_outcomes(db: PgPool) {
     world.service.call(&world.ada, AcceptSuggestion { thread: world.suggest(proposal, "twice", "once").await, edition: 1 }).await.unwrap();
     world
         .service
-        .call(&world.ada, RejectSuggestion { thread: world.suggest(proposal, "entries", "rows").await, edition: 1 })
+        .call(&world.ada, RejectSuggestion { thread: world.suggest(proposal, "entries", "rows").await, edition: 1, reason: String::new() })
         .await
         .unwrap();
     world.send(proposal).await.unwrap();

@@ -17,6 +17,7 @@ use testkit::world::{SLUG, TEXT, World};
 
 mod acts;
 mod agreement;
+mod people;
 mod together;
 mod walk;
 
@@ -132,11 +133,11 @@ async fn a_later_approval_hides_no_request_for_changes(db: PgPool) {
         }
         world.review(who, *proposal, 1, verdict).await.unwrap();
     }
-    let reviews = "Bo requested changes on revision 1, Cy approved (4 open points, 2 blocking)";
-    assert_eq!(scene.row(&world.ada).await.sentence, format!("{reviews} · Next: answer 4 points"));
+    let reviews = "Bo requested changes on revision 1, Cy approved (4 open comments, 2 blocking)";
+    assert_eq!(scene.row(&world.ada).await.sentence, format!("{reviews} · Next: answer 4 comments"));
     world.service.call(&world.ada, RenameProposal { proposal: *proposal, title: "Renamed".into() }).await.unwrap();
     let email = scene.email(&world.ada).await.unwrap();
-    let top = r"Bo requests changes. Cy approves.\nYou have 4 points to answer, and 2 are blocking.";
+    let top = r"Bo requests changes. Cy approves.\nYou have 4 comments to answer, and 2 are blocking.";
     assert!(email.contains("subject: \"D-1 A change\"") && email.contains(top), "{email}");
 
     sqlx::query("insert into readers (id, team, design, account) select gen_random_uuid(), team, id, $1 from designs")
@@ -146,5 +147,5 @@ async fn a_later_approval_hides_no_request_for_changes(db: PgPool) {
         .unwrap();
     sqlx::query("update designs set restricted = true").execute(&world.db).await.unwrap();
     let email = scene.email(&world.ada).await.unwrap();
-    assert!(email.contains("Cy sent a review.") && !email.contains("point") && !email.contains("request"), "{email}");
+    assert!(email.contains("Cy sent a review.") && !email.contains("comment") && !email.contains("request"), "{email}");
 }

@@ -195,7 +195,7 @@ async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db:
     for (thread, outcome) in [(declined, Outcome::WontDo), (done, Outcome::Done)] {
         world
             .service
-            .call(&world.ada, PostReply { thread, body: "Too costly.".into(), outcome: Some(outcome), once: false })
+            .call(&world.ada, PostReply { thread, body: "Too costly.".into(), outcome: Some(outcome), once: false, changes: Vec::new() })
             .await
             .unwrap();
     }

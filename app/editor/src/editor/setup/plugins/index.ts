@@ -2,6 +2,8 @@
 import { Prec, type Extension } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 
+import type { Emit } from "../../../base/contract/contract.ts";
+import { ownEdits } from "../../threads/own-edits.ts";
 import type { SharedText } from "../../../sync/shared-text.ts";
 import { visibleSearch } from "../../find/panel.ts";
 import { fixCrossedTicks } from "../../typing/lists/crossed-ticks.ts";
@@ -34,7 +36,7 @@ import { selectionBar } from "../../menus/selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "../../authorship/who-wrote.ts";
 
 /** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, "Start a model from this", marks in drawn blocks and printing. A template has no `source`. */
-export function plugins(source: (AuthorshipSource & { shared: SharedText }) | null): Extension {
+export function plugins(source: (AuthorshipSource & { shared: SharedText; emit?: Emit }) | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
     parseForKeys,
@@ -63,6 +65,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText }) | nu
     tableEditing,
     // The ticks' positions are read before a table's repair can move them.
     source ? [fixCrossedTicks(source.shared), reconcileTables(source.shared)] : [],
+    source?.emit ? ownEdits(source.shared.doc, source.emit) : [],
     markerOvertype,
     renumberLists,
     // Takes precedence over Enter in other blocks.

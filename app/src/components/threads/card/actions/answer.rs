@@ -3,8 +3,9 @@
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::outgoing::Act;
-use model::thread::{Outcome, Thread};
+use model::thread::{ChangeChoice, Outcome, Thread};
 
+use super::super::picker::ChangePicker;
 use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
 use crate::components::{CommentField, FieldDraft, Icon, Toasts, comment_words, focus_id};
@@ -25,13 +26,16 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
         if lacks_words.get_untracked() {
             return focus_id(format!("answer-{id}"));
         }
-        let act = outcome.map_or(Act::Reply { thread: id, draft: false }, |outcome| Act::Answer { thread: id, outcome });
+        let choice = margin.offers.take_choice(id);
+        let changes = if outcome == Some(Outcome::Done) { choice } else { ChangeChoice::default() };
+        let act = outcome.map_or(Act::Reply { thread: id, draft: false }, |outcome| Act::Answer { thread: id, outcome, changes });
         advance(&margin, id);
         margin.post(act, body, toasts);
         note.discard();
     };
     view! {
         <div class="thread-form point-answer">
+            <ChangePicker thread=id is_given=false/>
             <CommentField text=note.text>
                 <textarea
                     class="input"

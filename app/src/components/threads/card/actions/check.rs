@@ -4,7 +4,7 @@ use leptos::ev::{MouseEvent, SubmitEvent};
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::outgoing::Act;
-use model::thread::{Outcome, Thread};
+use model::thread::{ChangeChoice, Outcome, Thread};
 
 use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
@@ -29,14 +29,18 @@ pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl 
         focus_id(format!("reason-{id}"));
     };
     // Without an answer, neither button is the likelier one.
-    let is_likely = move || is_active.get() && thread.with(|thread| thread.answered.is_some() || thread.resolved.is_some());
+    let is_likely = move || {
+        is_active.get() && thread.with(|thread| !thread.waits_for_reply() && (thread.answered.is_some() || thread.resolved.is_some()))
+    };
     let buttons = move || {
         view! {
             <div class="line">
                 <button type="button" class="button compact" class:soft=is_likely data-key=key_if_active("e") on:click=satisfied>
                     <Icon name="check"/> "Satisfied"
                 </button>
-                <button type="button" class="button compact" data-key=key_if_active("r") on:click=not_yet>"Not yet"</button>
+                <Show when=move || !thread.read().waits_for_reply()>
+                    <button type="button" class="button compact" data-key=key_if_active("r") on:click=not_yet>"Not yet"</button>
+                </Show>
             </div>
         }
     };
@@ -50,7 +54,11 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
         advance(&margin, id);
-        margin.post(Act::Answer { thread: id, outcome: Outcome::NotYet }, reason.text.get_untracked(), toasts);
+        margin.post(
+            Act::Answer { thread: id, outcome: Outcome::NotYet, changes: ChangeChoice::default() },
+            reason.text.get_untracked(),
+            toasts,
+        );
         reason.discard();
     };
     let cancel = move |_| {

@@ -14,7 +14,7 @@ pub(super) fn current_summary(record: String, summary: &Summary) -> AnyView {
     let (at, credit) = (summary.at, summary.credit());
     lead_view(
         view! { <strong>"Decision as of " <Timestamp at/></strong> <span class="muted">{credit}</span> }.into_any(),
-        &[],
+        "",
         record,
         &summary.words,
     )
@@ -28,7 +28,12 @@ pub(super) fn newest_amendment(
     updating: Option<RwSignal<bool>>,
 ) -> AnyView {
     let at = amendment.at;
-    let lead = lead_view(view! { <strong>"Amended " <Timestamp at/></strong> }.into_any(), &amendment.approvers, record, amendment.words());
+    let lead = lead_view(
+        view! { <strong>"Amended " <Timestamp at/></strong> }.into_any(),
+        &super::byline(&amendment.authors, &amendment.approvers, &amendment.awaited),
+        record,
+        amendment.words(),
+    );
     let button = updating
         .map(|open| view! { <button type="button" class="button compact" on:click=move |_| open.set(true)>"Update summary…"</button> });
     let earlier = earlier.map(

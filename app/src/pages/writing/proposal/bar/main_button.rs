@@ -1,10 +1,10 @@
-//! The page's one filled button, and a plain one beside it for somebody who can both review and merge.
+//! The page's one filled button, and a plain one beside it for what is possible but not next.
 
 use api::proposals::ReopenProposal;
 use leptos::prelude::*;
 use model::next_step::MainAction;
 use model::proposal::ProposalState;
-use model::proposal::landing::{answer_label, send_label};
+use model::proposal::landing::{answer_label, has_unsent_answers, send_label};
 use model::proposal::view::Reading;
 
 use crate::components::{Call, CallError, CallForm};
@@ -42,7 +42,11 @@ pub(super) fn MainButton() -> impl IntoView {
             }
             MainAction::Merge => opener(dialogs.merging, Signal::stored("Merge".into())),
             MainAction::Finish => {
-                let class = Signal::derive(move || if action.get().is_some() { "button primary" } else { "button quiet" });
+                let class = Signal::derive(move || match action.get() {
+                    Some(_) if ctx.margin.is_all_checked() => "button primary repeated",
+                    Some(_) => "button primary",
+                    None => "button quiet",
+                });
                 view! { <FinishButton class label=Signal::derive(finish_label) key="f"/> }.into_any()
             }
             MainAction::ResolveConflicts => {
@@ -69,9 +73,13 @@ pub(super) fn MainButton() -> impl IntoView {
 #[component]
 fn SecondButton() -> impl IntoView {
     let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
-    let action = Memo::new(move |_| ctx.page.with(|page| page.second_action(ctx.account())));
+    let action = Memo::new(move |_| ctx.with_visit(|visit| visit.page.second_action(visit.me, has_unsent_answers(visit))));
     let button = move |action| match action {
         MainAction::Finish => view! { <FinishButton class="button second" label="Finish review".to_owned()/> }.into_any(),
+        MainAction::Send => {
+            let label = move || ctx.with_visit(send_label);
+            view! { <button type="button" class="button second" on:click=move |_| dialogs.sending.set(true)>{label}</button> }.into_any()
+        }
         _ => view! { <button type="button" class="button second" on:click=move |_| dialogs.merging.set(true)>"Merge"</button> }.into_any(),
     };
     (move || action.get().map(button)).into_any()

@@ -30,7 +30,6 @@ pub(super) fn MergeRequirements(
         let own = requirement.clone();
         view! { <RequirementRow requirement><OverrideForm requirement=own changed/></RequirementRow> }
     };
-    let met_count = move || format!("{} met or not required", met.with(Vec::len));
     view! {
         <section class="gate requirements" aria-label="Things left">
             <h2 class="gate-headline">{headline}</h2>
@@ -42,7 +41,7 @@ pub(super) fn MergeRequirements(
             </ul>
             <LaterChecks left all/>
             <details class="met">
-                <summary><Icon name="circle-check"/>{met_count}</summary>
+                <summary><Icon name="circle-check"/>"Everything else"</summary>
                 <ul class="plain">{move || met.get().into_iter().map(met_row).collect_view()}</ul>
             </details>
         </section>

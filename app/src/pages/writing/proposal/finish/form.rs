@@ -86,8 +86,8 @@ pub(super) fn ReviewForm(
 fn submit_label(verdict: Option<Verdict>, resolved: usize) -> String {
     match (verdict, resolved) {
         (None, _) => "Submit review".into(),
-        (Some(Verdict::Approve), 1) => "Approve and resolve my point".into(),
-        (Some(Verdict::Approve), 2..) => format!("Approve and resolve my {resolved} points"),
+        (Some(Verdict::Approve), 1) => "Approve and resolve my comment".into(),
+        (Some(Verdict::Approve), 2..) => format!("Approve and resolve my {resolved} comments"),
         (Some(verdict), _) => describe(verdict).0.into(),
     }
 }
@@ -128,9 +128,9 @@ fn OwnPoints(own: Memo<usize>, resolves: RwSignal<bool>) -> impl IntoView {
         threads.with(|all| all.iter().any(|thread| is_left(thread) && (!only_blocking || thread.kind == Kind::Blocking)))
     };
     let label = move || match own.get() {
-        0 => "Let my open points stop blocking".to_owned(),
-        1 => "Resolve my open point".to_owned(),
-        count => format!("Resolve my {count} open points"),
+        0 => "Let my open comments stop blocking".to_owned(),
+        1 => "Resolve my open comment".to_owned(),
+        count => format!("Resolve my {count} open comments"),
     };
     view! {
         <Show when=move || own.get() != 0 || has_left(true)>
@@ -140,10 +140,10 @@ fn OwnPoints(own: Memo<usize>, resolves: RwSignal<bool>) -> impl IntoView {
             </label>
         </Show>
         <Show when=move || resolves.get() && has_left(false)>
-            <p class="muted small">"Follow-ups and parked points stay open for the decision. They will not block it."</p>
+            <p class="muted small">"Follow-ups and parked comments stay open for the decision. They will not block it."</p>
         </Show>
         <Show when=move || threads.with(|all| all.iter().any(keeps_blocking))>
-            <Notice tone=Tone::Warning>"A blocking point of yours stays open after this approval."</Notice>
+            <Notice tone=Tone::Warning>"A blocking comment of yours stays open after this approval."</Notice>
         </Show>
     }
     .into_any()

@@ -1,5 +1,6 @@
 //! What a reviewer should know before giving a verdict. Nothing here stops it.
 
+use crate::pages::writing::proposal::side::ticks_sections;
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
 use model::outline::share::listed_sections;
@@ -43,7 +44,7 @@ pub(super) fn UnviewedSections(outline: Refetchable<Vec<OutlineEntry>>) -> impl 
     let ctx = expect_context::<ProposalPageContext>();
     let board = use_board();
     let unviewed = Memo::new(move |_| {
-        let is_compared = ctx.on_screen.get().filter(|_| !ctx.is_later_round())?.from.is_some();
+        let is_compared = ctx.on_screen.get().filter(|_| outline.with(|outline| ticks_sections(&ctx, outline)))?.from.is_some();
         let asked = board
             .with(|board| Some(board.as_ref()?.reviewers.iter().find(|one| one.person.id == Some(ctx.account()))?.sections.clone()))?;
         let is_due = |entry: &&OutlineEntry| asked.contains(&entry.path) && !entry.viewed && (entry.change.is_some() || !is_compared);

@@ -32,7 +32,7 @@ pub(super) fn MergePoints(sorting: Sorting) -> impl IntoView {
     };
     let (is_full, is_sorted) = (move || added.with(Vec::len) >= MAX_ADDED_RISKS, move || sorting.rest().is_empty());
     let has_rescued = move || sorting.added.with(|all| all.iter().any(|risk| risk.is_rescued));
-    let note = "A point was resolved meanwhile. Your words for it stay as a risk, unless you remove them.";
+    let note = "A comment was resolved meanwhile. Your words for it stay as a risk, unless you remove them.";
     view! {
         <section class="merge-points" aria-label="Points and risks">
             <For each=groups key=Clone::clone children=move |meeting| group(meeting, sorting)/>

@@ -6,6 +6,7 @@ use model::diff::SectionChange;
 use model::outline::OutlineEntry;
 use model::request::SendAdvice;
 use model::sentence::join_with_others;
+use model::sentence::list_names;
 use model::thread::{PointState, Thread};
 
 use super::diagrams::BrokenDiagrams;
@@ -34,13 +35,21 @@ pub(super) fn SendWarnings(
         let points: Vec<Thread> = margin.threads.with(|all| all.iter().filter(is_unanswered).cloned().collect());
         let first = points.first()?;
         let (text, action) = match (points.len(), first.started_by()) {
-            (1, Some(by)) => (format!("{}’s point has no answer", by.name), "Answer it"),
-            (count, _) => (format!("{count} points have no answer"), "Answer them"),
+            (1, Some(by)) => (format!("{}’s comment has no answer", by.name), "Answer it"),
+            (count, _) => (format!("{count} comments have no answer"), "Answer them"),
         };
         let link = format!("{}#thread-{}", ctx.url("write"), first.id);
         Some(
             view! { <li class="warning"><Icon name="triangle-alert"/><span>{text}</span> <a href=link on:click=move |_| open.set(false)>{action}</a></li> },
         )
+    };
+    let discussed = move || {
+        let waiting = |thread: &&Thread| thread.waits_for_reply() && !thread.is_started_by_caller();
+        let people: Vec<_> =
+            margin.threads.with(|all| all.iter().filter(waiting).filter_map(|thread| thread.started_by().cloned()).collect());
+        let comments = if people.len() == 1 { "1 comment waits".to_owned() } else { format!("{} comments wait", people.len()) };
+        let text = format!("{comments} for a reply from {}", list_names(&people));
+        (!people.is_empty()).then(|| view! { <li><Icon name="message-square"/><span>{text}</span></li> })
     };
     // Removing them is an edit, which only an author is offered.
     let unused = move || if margin.user.may_write.get() && !margin.user.must_choose.get() { advice.get().unused } else { Vec::new() };
@@ -58,7 +67,7 @@ pub(super) fn SendWarnings(
         let is_left = |entry: &OutlineEntry| !entry.is_empty && entry.anchor.as_ref().is_some_and(|anchor| anchors.contains(anchor));
         unfinished(&is_left, " still has text from the template", " still have text from the template")
     };
-    view! { <ul class="plain send-warnings">{changed} {unanswered} {move || offer_removal(unused(), remove)} {empty} {left} <BrokenDiagrams advice/></ul> <CallError of=remove.value()/> }.into_any()
+    view! { <ul class="plain send-warnings">{changed} {unanswered} {discussed} {move || offer_removal(unused(), remove)} {empty} {left} <BrokenDiagrams advice/></ul> <CallError of=remove.value()/> }.into_any()
 }
 
 /// Names the sections that match, and counts them.

@@ -42,7 +42,9 @@ pub(super) fn use_marks(
 ) -> (Callback<(usize, bool), SectionMarks>, Callback<usize>) {
     let (ctx, toasts, asked) = (expect_context::<ProposalPageContext>(), expect_context::<Toasts>(), use_asked());
     let on_their_way = RwSignal::new(Vec::new());
-    let ticks = Memo::new(move |_| (ticks_sections(&ctx), ctx.view.get().reading().is_some_and(|reading| reading.from.is_none())));
+    let ticks = Memo::new(move |_| {
+        (outline.with(|outline| ticks_sections(&ctx, outline)), ctx.view.get().reading().is_some_and(|reading| reading.from.is_none()))
+    });
     let marks = move |(index, is_folded): (usize, bool)| {
         let (sections, counts, (has_ticks, is_plain)) = (sections.read(), counts.read(), ticks.get());
         let Some(section) = sections.get(index) else { return SectionMarks::default() };

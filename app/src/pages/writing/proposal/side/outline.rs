@@ -7,6 +7,7 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::diff::DiffMode;
 use model::outline::OutlineEntry;
+use model::outline::share::is_long;
 use model::outline::share::{Share, folded_at_first, listed_sections};
 use model::proposal::view::{PageView, Reading};
 use model::review::RequestNote;
@@ -104,7 +105,7 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
         if ctx.is_later_round() {
             return String::new();
         }
-        let has_ticks = ticks_sections(&ctx);
+        let has_ticks = outline.with(|outline| ticks_sections(&ctx, outline));
         let asked = if has_ticks { asked.get() } else { Vec::new() };
         outline.with(|outline| Share::of(outline, &asked).describe(has_ticks))
     };
@@ -115,9 +116,10 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     .into_any()
 }
 
-/// Returns whether the user ticks sections as viewed, which reviewers do while they read a first revision.
-pub(super) fn ticks_sections(ctx: &ProposalPageContext) -> bool {
-    ctx.margin.user.is_reviewer.get() && ctx.margin.user.may_discuss.get() && ctx.view.get().reading().is_some() && !ctx.is_later_round()
+/// Returns whether the user ticks sections as viewed, which a reviewer does during their first review of a long text.
+pub(in crate::pages::writing::proposal) fn ticks_sections(ctx: &ProposalPageContext, outline: &[OutlineEntry]) -> bool {
+    let is_first_review = ctx.margin.user.is_reviewer.get() && ctx.page.with(|page| page.last_reviewed.is_none());
+    is_first_review && ctx.margin.user.may_discuss.get() && ctx.view.get().reading().is_some() && is_long(outline)
 }
 
 /// The bar has the title. A row for the text under the title is called "Top", and a title that is the only heading gets none.

@@ -17,7 +17,7 @@ fn person(mine: bool) -> Person {
 }
 
 fn round(sent_after: i64) -> Round {
-    Round { me: ME, sent: Some(START + Duration::hours(sent_after)) }
+    Round { me: ME, sent: Some(START + Duration::hours(sent_after)), is_author: false }
 }
 
 fn comment(mine: bool) -> Comment {
@@ -42,6 +42,7 @@ fn comment(mine: bool) -> Comment {
 fn open(mine: bool) -> Thread {
     Thread {
         in_review: None,
+        number: None,
         part: None,
         id: ThreadId(Uuid::nil()),
         draft: false,
@@ -92,7 +93,7 @@ fn its_starter_checks_a_point_once_something_has_happened_to_it() {
     ] {
         assert_eq!(thread.point_state(round(sent_after)), state, "{thread:?}");
     }
-    assert_eq!(resolved(open(true), false).point_state(Round { me: ME, sent: None }), PointState::Settled);
+    assert_eq!(resolved(open(true), false).point_state(Round { me: ME, sent: None, is_author: false }), PointState::Settled);
 }
 
 #[test]

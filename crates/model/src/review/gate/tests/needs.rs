@@ -26,9 +26,9 @@ fn a_first_review_needs_approvals() {
 fn after_a_request_for_changes_each_person_reads_their_own_part() {
     let verdicts = vec![submitted(1, Verdict::RequestChanges, 1)];
     let facts = GateFacts { verdicts, owners: security(), blocking: vec![(person(1), 1)], ..ready() };
-    assert_eq!(needs(&facts, 1), ["Your approval", "Your blocking point", "Approval by @security"]);
+    assert_eq!(needs(&facts, 1), ["Your approval", "Your blocking comment", "Approval by @security"]);
     let edited = GateFacts { text_as_revised: false, ..facts };
-    assert_eq!(needs(&edited, 0), ["Send your edits", "Approval by Bo", "1 blocking point", "Approval by @security"]);
+    assert_eq!(needs(&edited, 0), ["Send your edits", "Approval by Bo", "1 blocking comment", "Approval by @security"]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! A point's own small diff: what became of its passage and its section since its reviewer last looked.
+//! A point's own small diff: what became of its passage since its reviewer last looked, and the changes that its answer carries.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashSet};
@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use api::threads::DiffPoints;
 use async_trait::async_trait;
+use db::threads::ThreadRow;
 use model::account::Caller;
 use model::anchor::{IndexedText, Passage, WHOLE_DIAGRAM, utf16_len};
 use model::ids::{ProposalId, ThreadId};
@@ -15,7 +16,7 @@ use model::thread::{OtherChanges, PointDiff};
 use render::{Diagrams, Excerpt, RangePair, Targets};
 
 use super::Ranges;
-use super::texts::{AnchoredText, MAX_TEXTS, ThreadTexts};
+use super::texts::{AnchoredText, ThreadTexts};
 use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
@@ -28,7 +29,7 @@ const MAX_AROUND_BYTES: usize = 2_000;
 
 #[async_trait]
 impl Handle<DiffPoints> for Service {
-    /// Leaves out threads about the whole proposal, and ids that the caller does not see.
+    /// Leaves out ids that the caller does not see, and threads about the whole proposal whose answer carries nothing.
     async fn handle(&self, caller: &Caller, DiffPoints { proposal, to, threads }: DiffPoints) -> Result<Vec<PointDiff>> {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         if threads.len() > MAX_THREADS {
@@ -36,65 +37,58 @@ impl Handle<DiffPoints> for Service {
         }
         self.charge(caller, Cost::Placement)?;
         let (wanted, (mut rows, _)) = (threads.into_iter().collect::<HashSet<ThreadId>>(), self.visible_threads(caller, proposal).await?);
-        rows.retain(|row| wanted.contains(&row.id) || row.kind.is_point());
+        rows.retain(|row| wanted.contains(&row.id));
+        let ids: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
+        let mut answers = db::answer_changes::list(&self.db, &ids, Some(caller.account)).await?;
+        answers.retain(|answer| !answer.is_replaced);
+        let carried = self.find_carried(proposal, &rows, &answers, to).await?;
+        let mut diffs = self.diff_passages(proposal, rows, to).await?;
+        for one in carried {
+            one.add_to(&mut diffs);
+        }
+        Ok(diffs)
+    }
+}
+
+impl Service {
+    async fn diff_passages(&self, proposal: ProposalId, rows: Vec<ThreadRow>, to: ComparisonSide) -> Result<Vec<PointDiff>> {
         let Some(mut texts) = ThreadTexts::new(self, proposal, rows).await? else { return Ok(Vec::new()) };
         let (shown, rechecked) = (texts.load(to).await?, db::reviews::list_rechecked(&self.db, proposal).await?);
         let (rows, places) = (texts.rows.clone(), texts.place(&shown).await?);
         let mut groups: BTreeMap<i32, Vec<(usize, bool)>> = BTreeMap::new();
-        for (index, row) in rows.iter().enumerate() {
-            if !wanted.contains(&row.id) || places[index].is_none() {
-                continue;
-            }
-            let origin = match texts.find_origin(index).await?.map(|(origin, _)| origin.side) {
-                Some(ComparisonSide::Revision(number)) => Some(number),
-                _ => None,
-            };
+        for (index, row) in rows.iter().enumerate().filter(|(index, _)| places[*index].is_some()) {
             let again = rechecked.get(&row.id).copied();
-            if let Some(revision) = again.or(origin).or_else(|| texts.revision_of(row)) {
+            if let Some(revision) = texts.base_of(row, again).await? {
                 groups.entry(revision).or_default().push((index, again.is_some()));
             }
         }
         let mut diffs: Vec<Option<PointDiff>> = vec![None; rows.len()];
-        for (revision, group) in groups.into_iter().rev().take(MAX_TEXTS) {
-            let mut elsewhere = None;
-            for (index, mut diff) in diff_with_revision(&mut texts, revision, (&shown, &places), group).await? {
-                if !diff.changed && diff.others == OtherChanges::Unsaid {
-                    if elsewhere.is_none() {
-                        elsewhere = Some(self.changes_elsewhere(proposal, revision, to).await?);
-                    }
-                    diff.others = elsewhere.clone().unwrap_or_default();
-                }
-                diffs[index] = Some(diff);
+        for (revision, group) in groups.into_iter().rev() {
+            if !texts.can_load(ComparisonSide::Revision(revision)) {
+                continue;
+            }
+            let is_same = texts.load(ComparisonSide::Revision(revision)).await?.text.markdown == shown.text.markdown
+                && self.load_shown_side(proposal, ComparisonSide::Revision(revision)).await?.pictures
+                    == self.load_shown_side(proposal, to).await?.pictures;
+            for (index, diff) in diff_with_revision(&mut texts, revision, (&shown, &places), group).await? {
+                let others = if is_same && !diff.changed { OtherChanges::Nothing } else { OtherChanges::Unsaid };
+                diffs[index] = Some(PointDiff { others, ..diff });
             }
         }
         let length = shown.text.markdown.len() + rows.iter().map(|row| row.passage.quote.len()).sum::<usize>();
         run_cpu(length, move || {
             let text = ShownText::new(&shown.text.markdown);
-            let all = rows.iter().zip(places).zip(diffs).filter(|((row, _), _)| wanted.contains(&row.id));
-            let or_by_quote = all.map(|((row, place), diff)| {
-                diff.unwrap_or_else(|| {
-                    let Excerpt { html, changed, .. } = text.diff_with(&row.passage, place);
-                    PointDiff { thread: row.id, html, changed, others: OtherChanges::Unsaid, shown: None }
-                })
-            });
-            or_by_quote.collect()
+            let all = rows.iter().zip(places).zip(diffs);
+            all.map(|((row, place), diff)| diff.unwrap_or_else(|| to_diff(row.id, text.diff_with(&row.passage, place), None))).collect()
         })
         .await
     }
 }
 
-impl Service {
-    async fn changes_elsewhere(&self, proposal: ProposalId, revision: i32, to: ComparisonSide) -> Result<OtherChanges> {
-        let (old, new) =
-            (self.load_shown_side(proposal, ComparisonSide::Revision(revision)).await?, self.load_shown_side(proposal, to).await?);
-        if old.markdown == new.markdown && old.pictures == new.pictures {
-            return Ok(OtherChanges::Nothing);
-        }
-        let targets = Targets { pictures: new.pictures, old_pictures: old.pictures, ..Targets::default() };
-        let outline = self.texts.outline(Some(old.markdown), new.markdown, targets).await?;
-        let changed = outline.into_iter().filter(|entry| entry.change.is_some()).take(OtherChanges::MAX_SECTIONS + 1);
-        Ok(OtherChanges::Elsewhere(changed.map(|entry| (entry.heading, entry.from)).collect()))
-    }
+/// `revision` is the one that the excerpt compares the shown text with, unless it compares a stored quote.
+fn to_diff(thread: ThreadId, Excerpt { html, changed, shown }: Excerpt, revision: Option<i32>) -> PointDiff {
+    let shown = revision.map(|revision| (revision, shown));
+    PointDiff { thread, html, changed, others: OtherChanges::Unsaid, shown, carried: Vec::new() }
 }
 
 /// Compares a revision with the shown text for some threads, each with whether its starter said "Not yet" to that revision. Any other
@@ -108,20 +102,17 @@ async fn diff_with_revision(
     let (old, shown, rows) = (texts.load(ComparisonSide::Revision(revision)).await?, shown.clone(), texts.rows.clone());
     let before = texts.place(&old).await?;
     let pair = |index: usize| (before[index].unwrap_or_default(), places[index].unwrap_or_default());
-    let points: Vec<RangePair> = (0..rows.len()).filter(|index| !texts.was_settled(&rows[*index], revision)).map(pair).collect();
     let ranges: Vec<RangePair> = group.iter().map(|(index, _)| pair(*index)).collect();
     run_cpu(old.text.markdown.len() + shown.text.markdown.len(), move || {
         let (was, is) = (IndexedText::new(&old.text.markdown), ShownText::new(&shown.text.markdown));
-        let excerpts = render::excerpts_among(&old.text.markdown, &shown.text.markdown, &ranges, &points, &Targets::default());
+        let excerpts = render::excerpts(&old.text.markdown, &shown.text.markdown, &ranges, &Targets::default());
         let diffs = group.into_iter().zip(ranges).zip(excerpts).map(|(((index, is_rechecked), (from, to)), excerpt)| {
-            let (row, Excerpt { mut html, mut changed, section, nearby, shown: own, shown_nearby: mut blocks }) = (&rows[index], excerpt);
+            let row = &rows[index];
             if is_rechecked || (old.placements[index].unchanged().is_some() && was.has_in_context(from, &row.passage)) {
-                blocks.add(&own);
+                (index, to_diff(row.id, excerpt, Some(revision)))
             } else {
-                Excerpt { html, changed, .. } = is.diff_with(&row.passage, Some(to));
+                (index, to_diff(row.id, is.diff_with(&row.passage, Some(to)), None))
             }
-            let others = if nearby.is_empty() { OtherChanges::Unsaid } else { OtherChanges::Nearby(section, nearby) };
-            (index, PointDiff { thread: row.id, html, changed, others, shown: Some((revision, blocks)) })
         });
         diffs.collect()
     })

@@ -16,8 +16,12 @@ use crate::discussion::threads::list::{LocatedRows, locate_all};
 use crate::writing::texts::HashedText;
 use crate::{Error, Result, Service};
 
-/// Each costs a comparison with the shown text. Open and new threads come first, and the rest are placed without an earlier text.
-pub(super) const MAX_TEXTS: usize = 10;
+/// Each earlier text costs a comparison with the shown text, which takes time by its size. This is room for ten of the largest texts, or
+/// for every revision of a usual one. Open and new threads come first, and the rest are placed without an earlier text.
+const MAX_LOADED_BYTES: usize = 10_000_000;
+
+/// A short text counts as this long, because loading its Yjs state has a cost of its own.
+const MIN_TEXT_BYTES: usize = 50_000;
 
 /// A text, and what each thread's anchors and quote find in it.
 pub(super) struct AnchoredText {
@@ -27,12 +31,16 @@ pub(super) struct AnchoredText {
     pub live_seq: Option<i64>,
     pub resolved: Ranges,
     pub placements: Vec<Placement>,
+    /// What the probes resolve to.
+    pub probed: Ranges,
 }
 
 pub(super) struct ThreadTexts<'a> {
     pub service: &'a Service,
     /// The threads that have a passage.
     pub rows: Arc<[ThreadRow]>,
+    /// More anchors to resolve in each text, which are not placed.
+    pub probes: Vec<ThreadRow>,
     context: ProposalContext,
     /// When each revision was sent, oldest first.
     sent: Vec<(i32, OffsetDateTime)>,
@@ -41,14 +49,19 @@ pub(super) struct ThreadTexts<'a> {
 
 impl<'a> ThreadTexts<'a> {
     /// Returns `None` if no thread has a passage.
-    pub async fn new(service: &'a Service, proposal: ProposalId, mut rows: Vec<ThreadRow>) -> Result<Option<Self>> {
-        rows.retain(|row| !row.is_about_whole());
-        if rows.is_empty() {
+    pub async fn new(service: &'a Service, proposal: ProposalId, rows: Vec<ThreadRow>) -> Result<Option<Self>> {
+        if rows.iter().all(ThreadRow::is_about_whole) {
             return Ok(None);
         }
+        Self::open(service, proposal, rows).await.map(Some)
+    }
+
+    /// Like [`Self::new`], also if no thread has a passage.
+    pub async fn open(service: &'a Service, proposal: ProposalId, mut rows: Vec<ThreadRow>) -> Result<Self> {
+        rows.retain(|row| !row.is_about_whole());
         let context = db::context::find(&service.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         let sent = db::revisions::list_times(&service.db, proposal).await?;
-        Ok(Some(Self { service, rows: rows.into(), context, sent, loaded: Vec::new() }))
+        Ok(Self { service, rows: rows.into(), probes: Vec::new(), context, sent, loaded: Vec::new() })
     }
 
     /// Like [`Self::new`], for threads that have been located in the live text.
@@ -57,7 +70,14 @@ impl<'a> ThreadTexts<'a> {
         let found = resolved.into_iter().zip(placements).zip(&rows).filter(|(_, row)| !row.is_about_whole());
         let (resolved, placements) = found.map(|(found, _)| found).unzip();
         let text = service.texts.hash(live.text).await?;
-        let loaded = vec![Arc::new(AnchoredText { side: ComparisonSide::Live, text, live_seq: Some(live.seq), resolved, placements })];
+        let loaded = vec![Arc::new(AnchoredText {
+            side: ComparisonSide::Live,
+            text,
+            live_seq: Some(live.seq),
+            resolved,
+            placements,
+            probed: Vec::new(),
+        })];
         Ok(Self::new(service, proposal, rows).await?.map(|texts| Self { loaded, ..texts }))
     }
 
@@ -66,11 +86,12 @@ impl<'a> ThreadTexts<'a> {
         if let Some(text) = self.loaded.iter().find(|text| text.side == side) {
             return Ok(text.clone());
         }
-        let (text, live_seq, resolved) = self.read(side).await?;
+        let (text, live_seq, mut resolved) = self.read(side).await?;
+        let probed = resolved.split_off(self.rows.len());
         let (text, rows) = (self.service.texts.hash(text).await?, self.rows.clone());
         let anchored = run_cpu(text.markdown.len(), move || {
             let placements = locate_all(&text.markdown, &rows, &resolved);
-            Arc::new(AnchoredText { side, text, live_seq, resolved, placements })
+            Arc::new(AnchoredText { side, text, live_seq, resolved, placements, probed })
         })
         .await?;
         self.loaded.push(anchored.clone());
@@ -83,9 +104,25 @@ impl<'a> ThreadTexts<'a> {
         own.or_else(|| self.sent.iter().rfind(|(_, at)| *at <= row.created)).map(|(number, _)| *number)
     }
 
-    /// Returns whether a thread was resolved before a revision was sent, so that no later change can answer it.
-    pub fn was_settled(&self, row: &ThreadRow, revision: i32) -> bool {
-        row.resolved.as_ref().is_some_and(|(_, resolved)| self.sent.iter().any(|(number, at)| *number == revision && resolved < at))
+    /// Returns the revision that a thread's changes are counted from: that of the last Not yet, or else the one that it was started on.
+    pub async fn base_of(&mut self, row: &ThreadRow, rechecked: Option<i32>) -> Result<Option<i32>> {
+        let index = self.rows.iter().position(|own| own.id == row.id).filter(|_| rechecked.is_none());
+        let origin = match index {
+            Some(index) => self.find_origin(index).await?.map(|(origin, _)| origin.side),
+            None => None,
+        };
+        Ok(if let Some(ComparisonSide::Revision(number)) = origin { Some(number) } else { rechecked.or_else(|| self.revision_of(row)) })
+    }
+
+    /// Returns when a revision was sent, or `None` if there is no such revision.
+    pub fn sent_at(&self, revision: i32) -> Option<OffsetDateTime> {
+        self.sent.iter().find(|(number, _)| *number == revision).map(|(_, at)| *at)
+    }
+
+    /// Returns whether a text is loaded, or there is room to load it.
+    pub fn can_load(&self, side: ComparisonSide) -> bool {
+        let bytes: usize = self.loaded.iter().map(|text| text.text.markdown.len().max(MIN_TEXT_BYTES)).sum();
+        bytes < MAX_LOADED_BYTES || self.loaded.iter().any(|text| text.side == side)
     }
 
     /// Returns the text that a thread was most likely started on, with its quote's range there.
@@ -100,7 +137,7 @@ impl<'a> ThreadTexts<'a> {
         let others = self.loaded.iter().map(|text| text.side).chain([ComparisonSide::Live]);
         let sides: Vec<ComparisonSide> = revisions.map(ComparisonSide::Revision).chain(base).chain(others).collect();
         for side in sides {
-            if self.loaded.len() < MAX_TEXTS || self.loaded.iter().any(|text| text.side == side) {
+            if self.can_load(side) {
                 let text = self.load(side).await?;
                 if let Some(range) = text.placements[index].unchanged() {
                     return Ok(Some((text, range)));
@@ -110,12 +147,13 @@ impl<'a> ThreadTexts<'a> {
         Ok(None)
     }
 
-    /// Returns a text, its seq if it is the live one, and what the threads' anchors resolve to if it has a Yjs state.
+    /// Returns a text, its seq if it is the live one, and what the anchors of the threads and the probes resolve to if it has a Yjs state.
     async fn read(&self, side: ComparisonSide) -> Result<(String, Option<i64>, Ranges)> {
         let (service, ProposalContext { proposal, design, .. }) = (self.service, &self.context);
+        let rows = [&self.rows[..], &self.probes].concat();
         let (text, state) = match side {
             ComparisonSide::Live => {
-                let (live, resolved) = service.resolve_all(&self.context, &self.rows).await?;
+                let (live, resolved) = service.resolve_all(&self.context, &rows).await?;
                 return Ok((live.text, Some(live.seq), resolved));
             }
             ComparisonSide::Revision(number) => {
@@ -127,8 +165,7 @@ impl<'a> ThreadTexts<'a> {
             }
             _ => (service.load_side(*proposal, side).await?.markdown, None),
         };
-        let Some(state) = state else { return Ok((text, None, vec![None; self.rows.len()])) };
-        let rows = self.rows.clone();
+        let Some(state) = state else { return Ok((text, None, vec![None; rows.len()])) };
         Ok((text, None, run_cpu(state.len(), move || resolve_in(state, &rows)).await??))
     }
 }

@@ -50,7 +50,12 @@ impl Explanation {
     }
 
     pub fn threads_of(&self, passage: &Passage) -> impl Iterator<Item = ThreadId> {
-        passage.events.iter().filter_map(|&index| Some(self.events[index].entry.thread.as_ref()?.id))
+        self.entry_threads(passage).filter(|thread| !thread.is_carried).map(|thread| thread.id)
+    }
+
+    /// Also returns the threads that are on other passages, and whose answers carried this passage.
+    pub fn entry_threads(&self, passage: &Passage) -> impl Iterator<Item = &model::why::EntryThread> {
+        passage.events.iter().filter_map(|&index| self.events[index].entry.thread.as_ref())
     }
 }
 

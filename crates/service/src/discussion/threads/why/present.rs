@@ -55,7 +55,8 @@ impl Service {
         explanation: &Explanation,
         passages: &[Passage],
     ) -> Result<Vec<PassageHistory>> {
-        let threads: HashSet<ThreadId> = passages.iter().flat_map(|passage| explanation.threads_of(passage)).collect();
+        let threads: HashSet<ThreadId> =
+            passages.iter().flat_map(|passage| explanation.entry_threads(passage)).map(|thread| thread.id).collect();
         let threads: Vec<ThreadId> = threads.into_iter().collect();
         let rows = db::comments::list_by_threads(&self.db, &threads).await?;
         let targets =
@@ -75,6 +76,10 @@ impl Service {
             let mut events = Vec::new();
             for &index in &passage.events {
                 let event = &explanation.events[index];
+                let is_same = |other: &&Event| is_same_entry(&other.entry, &event.entry);
+                if events.iter().any(is_same) {
+                    continue;
+                }
                 if let Some(thread) = event.entry.thread.as_ref().filter(|_| !seen.insert(index)) {
                     if repeated > MAX_REPEATED_BYTES {
                         continue;
@@ -91,6 +96,11 @@ impl Service {
         }
         Ok(histories)
     }
+}
+
+/// A passage can hold both a thread and what its answer carried, or several carried changes.
+fn is_same_entry(one: &HistoryEntry, other: &HistoryEntry) -> bool {
+    one.kind == other.kind && one.thread.as_ref().zip(other.thread.as_ref()).is_some_and(|(one, other)| one.id == other.id)
 }
 
 fn comments_of<'a>(event: &'a Event, comments: &'a HashMap<ThreadId, Vec<Comment>>) -> impl Iterator<Item = &'a Comment> {

@@ -1,7 +1,8 @@
 //! The threads in an accepted text's history, and their places. Only a card loads their comments.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use db::answer_changes::AnswerRow;
 use db::debates::{DebateRow, LateComment};
 use db::threads::ThreadRow;
 use model::account::Person;
@@ -41,7 +42,7 @@ fn events_of(
             reason: String::new(),
             change: Vec::new(),
             is_outdated: is_outdated && (is_asked || since == debate.merged),
-            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new(), settled }),
+            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new(), is_carried: false, settled }),
         };
         Event { entry, opening: opening.to_owned(), asked: first.map(|first| first.at), place, since }
     };
@@ -80,7 +81,8 @@ impl Service {
                 by_proposal.entry((debate.version, debate.proposal)).or_default().push(row);
             }
         }
-        let (mut events, mut proposals_read) = (Vec::new(), 0);
+        let answers = db::answer_changes::list(&self.db, &ids, None).await?;
+        let (mut events, mut proposals_read, mut answers_read) = (Vec::new(), 0, 0);
         for ((version, proposal), rows) in by_proposal.into_iter().rev() {
             let version = version.max(lineage.first);
             let key =
@@ -100,7 +102,47 @@ impl Service {
                 let (place, late) = (place.map(|place| lineage.carry(version, place)), late.remove(&row.id).unwrap_or_default());
                 events.extend(events_of(&debates[&row.id], row, &late, owner, (place, is_outdated)));
             }
+            let carried = self.carried_places(proposal, &rows, &answers, &mut answers_read).await?;
+            for (row, place) in carried.into_iter().filter_map(|(thread, place)| Some((rows.iter().find(|row| row.id == thread)?, place))) {
+                let place = (Some(lineage.carry(version, place)), lineage.has_changed(version, place));
+                let mut more = events_of(&debates[&row.id], row, &[], owner, place);
+                more.iter_mut().filter_map(|event| event.entry.thread.as_mut()).for_each(|thread| thread.is_carried = true);
+                events.extend(more);
+            }
         }
         Ok(events)
+    }
+
+    /// Returns where the changes that a merged proposal's answers carry are in the merged text. `read` counts the uncached proposals.
+    async fn carried_places(
+        &self,
+        proposal: ProposalId,
+        rows: &[ThreadRow],
+        answers: &[AnswerRow],
+        read: &mut usize,
+    ) -> Result<Vec<(ThreadId, (u32, u32))>> {
+        let answered: Vec<ThreadId> =
+            rows.iter().map(|row| row.id).filter(|id| answers.iter().any(|answer| answer.thread == *id)).collect();
+        // The cache holds one place for each key, so a thread's list of places ends with a `None`.
+        let key = |thread: ThreadId, nth: usize| self.texts.key_of((thread, "carried", nth));
+        let cached = |thread: &ThreadId| {
+            let places = (0..).map(|nth| self.texts.places().get(&key(*thread, nth))).take_while(|place| *place != Some(None));
+            places.map(|place| Some((*thread, place??))).collect::<Option<Vec<_>>>()
+        };
+        if let Some(places) = answered.iter().map(cached).collect::<Option<Vec<_>>>() {
+            return Ok(places.concat());
+        }
+        *read += 1;
+        let merged = db::revisions::list_times(&self.db, proposal).await?.pop();
+        let Some((merged, _)) = merged.filter(|_| *read <= MAX_PLACED_PROPOSALS) else { return Ok(Vec::new()) };
+        let (carried, mut all) = (self.find_carried(proposal, rows, answers, ComparisonSide::Revision(merged)).await?, Vec::new());
+        for thread in answered {
+            let places: BTreeSet<_> = carried.iter().filter(|one| one.thread == thread).flat_map(|one| one.places.clone()).collect();
+            for (nth, place) in places.iter().copied().map(Some).chain([None]).enumerate() {
+                self.texts.places().insert(key(thread, nth), place);
+            }
+            all.extend(places.into_iter().map(|place| (thread, place)));
+        }
+        Ok(all)
     }
 }

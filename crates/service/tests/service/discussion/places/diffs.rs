@@ -1,8 +1,8 @@
 //! The small diff of each point.
 
-use api::threads::{AnswerPoint, DiffPoints};
+use api::threads::{AnswerPoint, DiffPoints, PlaceThreads, ResolveThread};
 use model::review::Verdict;
-use model::revision::ComparisonSide::Live;
+use model::revision::ComparisonSide::{Live, Revision};
 use model::thread::{Kind, OtherChanges, Outcome};
 use sqlx::PgPool;
 use testkit::world::{World, invalid_field};
@@ -39,7 +39,7 @@ async fn a_detached_point_shows_its_quote_as_deleted_and_other_proposals_threads
 }
 
 #[testkit::test]
-async fn a_card_shows_its_sections_changes_since_its_reviewer_last_looked(db: PgPool) {
+async fn a_card_shows_only_its_own_passage_since_its_reviewer_last_looked(db: PgPool) {
     let world = &World::new(db).await;
     let text = "# Retries\n\n## Flow\n\nWe retry for seven days.\n\nWe log it once.\n\nA is old.\n\nB is old.\n\nC is old.\n\nD is old.\n\n## Rollout\n\nIn May.\n";
     let proposal = world.draft_proposal().await;
@@ -51,28 +51,39 @@ async fn a_card_shows_its_sections_changes_since_its_reviewer_last_looked(db: Pg
         world.write(&world.ada, proposal, &text).await;
         world.service.call(&world.bo, DiffPoints { proposal, to: Live, threads: vec![thread] }).await.unwrap().remove(0)
     };
-    let rollout = u32::try_from(text.find("## Rollout").unwrap()).unwrap();
-    assert_eq!(after(text.replace("May", "June")).await.others, OtherChanges::Elsewhere(vec![("Rollout".into(), rollout)]));
     assert_eq!(after(text.into()).await.others, OtherChanges::Nothing);
-    let nearest = ["A", "B", "C"].map(|name| format!("{name} is <del>old</del><ins>new</ins>."));
-    assert_eq!(
-        after(text.replace("old", "new").replace("once", "twice")).await.others,
-        OtherChanges::Nearby("Flow".into(), nearest.into())
-    );
-    assert_eq!(
-        after(text.replace("D is old.\n\n", "")).await.others,
-        OtherChanges::Nearby("Flow".into(), vec!["<del>D is old.</del>".into()])
-    );
-    let long = after(text.replace("D is old.", &format!("D is old.\n\n{}", "More words. ".repeat(99)))).await;
+    let near = after(text.replace("old", "new").replace("days.", "days. Then we stop.").replace("May", "June")).await;
+    assert_eq!((near.changed, near.others, near.carried, near.shown.unwrap().1.new), (false, OtherChanges::Unsaid, vec![], vec![]));
+    let long = after(text.replace("seven", &"more words ".repeat(99))).await;
     assert_eq!(long.shown.unwrap().1.new, [], "a shortened block has not been seen");
 
     after(text.replace("seven", "ten")).await;
     world.send(proposal).await.unwrap();
-    world
-        .service
-        .call(&world.bo, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: String::new(), shared: false })
-        .await
-        .unwrap();
+    world.service.call(&world.bo, AnswerPoint::new(thread, Outcome::NotYet, "")).await.unwrap();
     world.review(&world.bo, proposal, 2, Verdict::RequestChanges).await.unwrap();
     assert_eq!(after(text.replace("seven", "fourteen")).await.html, "We retry for <del>ten</del><ins>fourteen</ins> days.");
+}
+
+#[testkit::test]
+async fn resolved_comments_stay_on_their_passages_through_many_revisions(db: PgPool) {
+    let world = &World::new(db).await;
+    let text = |round: usize| {
+        (0..14)
+            .map(|nth| if nth < round { format!("Fresh{nth} words{nth} here.\n\n") } else { format!("Stale{nth} bits{nth} there.\n\n") })
+            .collect::<String>()
+    };
+    let (proposal, mut threads) = (world.draft_proposal().await, Vec::new());
+    for round in 0..14 {
+        world.write(&world.ada, proposal, &text(round)).await;
+        world.send(proposal).await.unwrap();
+        let thread = world.start_thread(&world.bo, proposal, &format!("Stale{round} bits{round}"), Kind::Nit).await;
+        world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+        threads.push(thread);
+    }
+    world.write(&world.ada, proposal, &text(14)).await;
+    let to = Revision(world.send(proposal).await.unwrap());
+    for place in world.service.call(&world.bo, PlaceThreads { proposal, from: None, to }).await.unwrap() {
+        let (nth, (from, to)) = (threads.iter().position(|thread| *thread == place.thread).unwrap(), place.new.unwrap());
+        assert!(text(14)[from as usize..to as usize].starts_with(&format!("Fresh{nth} words{nth}")), "{nth}: {from}..{to}");
+    }
 }

@@ -23,7 +23,7 @@ async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool
     let overriding = OverrideRequirement { proposal, revision: 1, requirement: NoBlockingThread, reason: "Urgent.".into() };
     world.service.call(&world.di, overriding).await.unwrap();
     world.service.call(&world.ada, ResolveThread { thread: blocking, resolved: true }).await.unwrap();
-    world.service.call(&world.ada, RejectSuggestion { thread: suggestion, edition: 1 }).await.unwrap();
+    world.service.call(&world.ada, RejectSuggestion { thread: suggestion, edition: 1, reason: String::new() }).await.unwrap();
     for thread in [blocking, suggestion] {
         answer(&world, &world.bo, thread, Outcome::NotYet, "").await.unwrap();
     }
@@ -56,7 +56,7 @@ async fn the_decision_names_who_decided_a_suggestion_and_not_who_was_satisfied(d
     let proposal = world.sent_proposal().await;
     let (accepted, rejected) = (world.suggest(proposal, "One table", "Two tables").await, world.suggest(proposal, "twice", "once").await);
     world.service.call(&world.ada, AcceptSuggestion { thread: accepted, edition: 1 }).await.unwrap();
-    world.service.call(&world.ada, RejectSuggestion { thread: rejected, edition: 1 }).await.unwrap();
+    world.service.call(&world.ada, RejectSuggestion { thread: rejected, edition: 1, reason: String::new() }).await.unwrap();
     for thread in [accepted, rejected] {
         world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     }

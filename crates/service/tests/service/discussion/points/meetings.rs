@@ -125,7 +125,7 @@ async fn a_follow_up_outlasts_its_suggestion(db: PgPool) {
     for thread in threads {
         world.service.call(&world.ada, follow_up(&world, thread)).await.unwrap();
     }
-    world.service.call(&world.ada, RejectSuggestion { thread: threads[0], edition: 1 }).await.unwrap();
+    world.service.call(&world.ada, RejectSuggestion { thread: threads[0], edition: 1, reason: String::new() }).await.unwrap();
     assert_eq!(world.service.call(&world.ada, AcceptAllSuggestions { proposal }).await.unwrap(), 1);
     let offered = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().points;
     let fates: Vec<_> = offered.iter().map(|point| (point.outcome.thread, point.outcome.fate)).collect();

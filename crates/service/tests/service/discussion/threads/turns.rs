@@ -27,7 +27,7 @@ async fn an_answered_thread_waits_for_its_author_until_they_resolve_it(db: PgPoo
     assert_eq!((count_turns(&world, &world.ada, proposal).await, count_turns(&world, &world.bo, proposal).await), (0, 1));
     assert_eq!(
         (world.your_turn(&world.ada).await, world.your_turn(&world.bo).await),
-        (vec![], vec!["Ada answered the point on “twice”".into()])
+        (vec![], vec!["Ada answered the comment on “twice”".into()])
     );
 
     world.service.call(&world.bo, AnswerThread { thread, answered: false }).await.unwrap();
@@ -62,7 +62,7 @@ async fn an_assigned_thread_is_only_the_assignees_turn(db: PgPool) {
         (vec![], vec!["Ada asked for a follow-up on “twice”".into()])
     );
     world.service.call(&world.cy, AnswerThread { thread, answered: true }).await.unwrap();
-    assert_eq!(world.your_turn(&world.bo).await, ["Cy answered the point on “twice”"]);
+    assert_eq!(world.your_turn(&world.bo).await, ["Cy answered the comment on “twice”"]);
 
     world.service.call(&world.bo, AnswerThread { thread, answered: false }).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Bo asked for another answer on “twice”"]);

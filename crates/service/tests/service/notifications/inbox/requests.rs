@@ -90,7 +90,8 @@ async fn a_withdrawn_or_dismissed_review_is_pending_again_and_leaves_the_authors
     let review = world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, NOTHING);
     world.service.call(&world.di, DismissReview { review, reason: "Not about this.".into() }).await.unwrap();
-    assert_eq!((world.your_turn(&world.bo).await, world.your_turn(&world.ada).await), (asked.map(String::from).to_vec(), vec![]));
+    let told = "Di dismissed your review of revision 1: “Not about this.” (and 1 more)";
+    assert_eq!((world.your_turn(&world.bo).await, world.your_turn(&world.ada).await), (vec![told.to_owned()], vec![]));
     // Cy was never requested, so nothing is pending for Cy.
     let review = world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.cy, WithdrawReview { review }).await.unwrap();

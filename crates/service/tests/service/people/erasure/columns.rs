@@ -90,7 +90,8 @@ const COPIES: &str = "
     conflicts: passage spot theirs
     corrected_decisions: text
     designs: title_words
-    drafts: edits quote quote_after quote_before surroundings surroundings
+    comments: changes
+    drafts: changes edits quote quote_after quote_before surroundings surroundings
     exchanged_texts: text
     file_names: paths
     kept_files: pictures

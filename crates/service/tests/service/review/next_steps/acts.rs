@@ -43,18 +43,9 @@ impl Scene {
             (24..=25, _) => ("invite or join", self.invite_or_join().await),
             (18..=19 | 26..=30, Some(thread)) => (
                 "done",
-                service
-                    .call(author, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: filler, shared: act != 18 })
-                    .await
-                    .map(drop),
+                service.call(author, AnswerPoint { shared: act != 18, ..AnswerPoint::new(thread, Outcome::Done, filler) }).await.map(drop),
             ),
-            (20, Some(thread)) => (
-                "not yet",
-                service
-                    .call(reviewer, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: filler, shared: false })
-                    .await
-                    .map(drop),
-            ),
+            (20, Some(thread)) => ("not yet", service.call(reviewer, AnswerPoint::new(thread, Outcome::NotYet, filler)).await.map(drop)),
             (21, Some(thread)) => ("resolve", service.call(who, ResolveThread { thread, resolved: true }).await),
             (22, Some(thread)) => ("assign", service.call(ada, AssignThread { thread, to: Some(reviewer.account) }).await),
             _ => {

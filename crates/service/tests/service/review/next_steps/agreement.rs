@@ -8,6 +8,7 @@ use model::home::{RowAction, Section};
 use model::next_step::{MainAction, NextStep, Step};
 use model::proposal::ProposalPage;
 use model::review::{ReviewBoard, ReviewStatus, Verdict};
+use model::status::Status;
 use model::thread::{Outcome, PointState, Round, Thread};
 
 use super::Scene;
@@ -61,7 +62,8 @@ impl Scene {
         ];
         let email = email.map(|email| synonyms.iter().fold(email, |email, (own, usual)| email.replace(own, usual)));
         for told in email.iter().chain([&row.sentence]) {
-            assert!(told.contains(&next.sentence) || (is_asked && told.contains(&request)), "{}: {next:?} in {told}", who.name);
+            let is_draft = page.newest_revision().is_none() && told == "Your draft";
+            assert!(is_draft || told.contains(&next.sentence) || (is_asked && told.contains(&request)), "{}: {next:?} in {told}", who.name);
             if let Some((before, _)) = told.split_once(" approved") {
                 assert!(objectors.iter().all(|name| before.contains(name) && before.contains("requested changes")), "{told}");
             }
@@ -71,6 +73,9 @@ impl Scene {
         }
         assert_eq!(row.status, page.status());
         assert_eq!(row.action == Some(RowAction::Review), is_asked && row.turn, "{row:?}");
+        assert_eq!(row.awaited, page.status() == Status::Ready && !page.awaited.is_empty(), "{row:?}");
+        assert!(!row.awaited || (row.section != Section::Ready && row.action != Some(RowAction::Merge)), "{row:?}");
+        assert!(row.section != Section::NeedsYou || page.own_step().is_some(), "Needs you holds only steps: {row:?}");
         assert!(page.own_step() != Some(Step::Merge) || (row.section, row.action) == (Section::Ready, Some(RowAction::Merge)), "{row:?}");
         email.is_some()
     }
@@ -84,7 +89,7 @@ fn assert_button(who: &Caller, page: &ProposalPage, next: &NextStep) {
         Some(MainAction::ResolveConflicts) => starts(&["resolve"]),
         Some(MainAction::AskReviewer) => starts(&["ask"]),
         Some(MainAction::ShowChecks) => starts(&["do the things"]),
-        Some(MainAction::Finish) if starts(&["review"]) => true,
+        Some(MainAction::Finish) if starts(&["review", "finish"]) => true,
         Some(MainAction::Merge) if starts(&["merge"]) => true,
         // The rest are offers, to somebody who waits or whose step is on the cards.
         _ => !next.is_yours || starts(&["check"]) || (starts(&["answer"]) && !page.is_author(who.account)),
@@ -96,31 +101,35 @@ fn assert_witnesses(who: &Caller, page: &ProposalPage, board: &ReviewBoard, thre
     let lacks = |names: &[Name]| board.gate.requirements.iter().any(|one| names.contains(&one.name) && !one.passes());
     let needs_revision = lacks(&[Name::InReview, Name::TextAsRevised, Name::ConflictsResolved, Name::BaseCurrent]);
     let is_awaited = board.reviewers.iter().any(|one| one.awaited && one.person.id == Some(who.account));
-    let round = Round { me: who.account, sent: page.revisions.first().map(|newest| newest.at) };
+    let is_nobody_awaited = board.reviewers.iter().all(|one| !one.awaited);
+    let round = Round { me: who.account, sent: page.revisions.first().map(|newest| newest.at), is_author: page.is_author(who.account) };
     let has = |state: PointState| threads.iter().any(|thread| thread.point_state(round) == state);
     let has_objected = page.verdict.is_some_and(|(verdict, _)| verdict == Verdict::RequestChanges);
     let is_due = match page.own_step() {
         Some(Step::ResolveConflicts) => page.conflicts > 0,
         Some(Step::Send) => needs_revision || page.is_outdated(),
-        Some(Step::Merge) => board.gate.is_met(),
+        // No review of a walk is overdue or stuck.
+        Some(Step::Merge) => board.gate.is_met() && is_nobody_awaited,
         Some(Step::Answer) => has(PointState::ToAnswer),
         Some(Step::SendAnswers) => has(PointState::Drafted(Outcome::Done)),
         Some(Step::Revise) => page.changes_requested,
         Some(Step::Review) => is_awaited || has_objected || threads.iter().any(Thread::has_drafts),
         Some(Step::Check) => has(PointState::ToCheck),
-        Some(Step::AskReviewer) => lacks(&[Name::Approved]) && board.reviewers.iter().all(|one| !one.awaited),
+        Some(Step::AskReviewer) => lacks(&[Name::Approved]) && is_nobody_awaited,
         Some(Step::MeetChecks | Step::MergeLater) => !board.gate.is_met() && !lacks(&[Name::Approved]),
         None => !is_awaited && (round.sent.is_none() || !has(PointState::ToAnswer)),
     };
     assert!(is_due, "{}: {:?} with {:?}", who.name, page.next, board.needs);
+    assert!(is_nobody_awaited || page.main_action(who.account) != Some(MainAction::Merge), "{}: {:?}", who.name, page.awaited);
+    assert_eq!(page.status() == Status::Ready, board.gate.is_met(), "installed clients wait for `ready`");
     assert_eq!(board.needs.len(), board.things_left.len(), "the count under the outline, and the list that it opens");
     if page.is_author(who.account) {
         assert!(
-            !needs_revision || matches!(page.own_step(), Some(Step::Send | Step::ResolveConflicts)),
+            !needs_revision || matches!(page.own_step(), Some(Step::Answer | Step::Send | Step::ResolveConflicts)),
             "{:?}: {:?}",
             page.next,
             board.needs
         );
-        assert_eq!(board.needs.is_empty(), page.own_step() == Some(Step::Merge), "{:?}: {:?}", page.next, board.needs);
+        assert_eq!(board.needs.is_empty() && is_nobody_awaited, page.own_step() == Some(Step::Merge), "{:?}: {:?}", page.next, board.needs);
     }
 }
