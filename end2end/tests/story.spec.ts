@@ -220,6 +220,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await confirmed(ada.page)
     await ada.takeStep('Send revision 2')
     await expect(ada.dialog.getByRole('list', { name: 'Answers' }).getByRole('listitem')).toHaveCount(4)
+    await expect(ada.dialog.getByRole('list', { name: 'Answers' }).locator('ins')).toHaveCount(2)
     await ada.send()
   })
 

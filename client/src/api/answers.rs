@@ -109,6 +109,8 @@ pub struct Proposal {
     pub url: String,
     pub by: Person,
     pub next: Option<NextStep>,
+    #[serde(default)]
+    pub awaited: Vec<Person>,
 }
 
 impl Proposal {

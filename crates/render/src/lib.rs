@@ -223,6 +223,9 @@ pub fn excerpts(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -
 /// A passage's UTF-16 ranges in an old and a new text.
 pub type RangePair = ((u32, u32), (u32, u32));
 
+/// The most changes of one passage that its excerpt shows.
+pub const MAX_EXCERPT_LINES: usize = 6;
+
 /// Lists the changes between two texts in order, each with those of the passages in `ranges` whose excerpts show it.
 pub fn list_changes(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -> Vec<ListedChange> {
     compare::excerpt::list(old, new, &to_bytes(old, new, ranges), targets)

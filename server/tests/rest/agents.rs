@@ -78,6 +78,8 @@ async fn an_agent_names_the_changes_of_its_answer_and_reads_who_is_awaited(db: P
         .assert_ok();
     let proposal: Value = agent.get(&format!("/proposals/{id}")).await.json();
     assert_eq!((&proposal["status"], &proposal["awaited"][0]["id"]), (&json!("ready"), &json!(di.person.account)));
+    let turn = call("turn", json!({ "proposal": name })).await.unwrap();
+    assert!(turn.contains("ready, revision 2. Still awaited: di."), "{turn}");
     world.merge(&id, 2).await.assert_ok();
 }
 

@@ -27,7 +27,7 @@ async fn a_reviewer_has_the_turn_for_each_revision_and_not_for_the_authors_work(
     world.object(&id, "twice").await;
     assert_says(&turn(&world, &world.bo).await, &["Only the verdict is left", "Your comments are posted."]);
     world.review(&id, 1, "request_changes").await.assert_ok();
-    assert_says(&turn(&world, &world.bo).await, &["Not yet.", "Waiting for ada to answer your point."]);
+    assert_says(&turn(&world, &world.bo).await, &["Not yet.", "Waiting for ada to answer your comment."]);
     assert_says(&turn(&world, &world.reader).await, &["not yours"]);
     assert_says(&turn(&world, &world.ada).await, &["It is your turn."]);
     world.write(&id, "# Ledger\n\nIt is written twice, in two zones.\n").await;

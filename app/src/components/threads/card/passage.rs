@@ -59,7 +59,12 @@ pub(super) fn CarriedChanges(thread: Memo<Thread>) -> impl IntoView {
             return view! { <ChangePicker thread=thread.read_untracked().id is_given=true/> }.into_any();
         }
         let (carried, mut above) = (carried.get(), String::new());
-        let notes = [(CarriedChange::Undone, "undone since"), (CarriedChange::Later, "made after this revision")].map(|(fate, words)| {
+        let notes = [
+            (CarriedChange::Undone, "undone since"),
+            (CarriedChange::Later, "made after this revision"),
+            (CarriedChange::Moved, "chosen in an earlier proposal"),
+        ]
+        .map(|(fate, words)| {
             let count = carried.iter().filter(|change| **change == fate).count();
             let subject =
                 if count == 1 { "A change of this answer was".to_owned() } else { format!("{count} changes of this answer were") };

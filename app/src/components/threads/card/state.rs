@@ -95,6 +95,7 @@ impl<'a> CardSource<'a> {
         let diff = diffs.iter().find(|diff| diff.thread == thread.id);
         // The text no longer shows a rejected suggestion, so its card shows the sentence.
         let is_rejected = thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Rejected);
+        let is_undecided = thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open);
         let mut acts = self.outbox.iter().filter(|act| act.thread() == thread.id);
         let same = before.map(|before| before.thread.clone()).filter(|before| before.reads_like(thread));
         CardState {
@@ -102,7 +103,7 @@ impl<'a> CardSource<'a> {
             point,
             passage: self.passage_of(thread),
             diff: diff
-                .filter(|diff| (diff.changed && thread.suggestion.is_none() || is_rejected) && point != PointState::Settled)
+                .filter(|diff| (diff.changed && !is_undecided || is_rejected) && point != PointState::Settled)
                 .map(|diff| diff.html.clone()),
             status: self.status_of(
                 thread,

@@ -4,7 +4,7 @@ use api::threads::{ChooseChanges, OfferChanges};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::ids::ThreadId;
-use model::thread::{ChangeChoice, ChangeName, OfferedChange, PointState};
+use model::thread::{CarriedChange, ChangeChoice, ChangeName, OfferedChange, PointState};
 
 use super::state::MarginState;
 use crate::components::Toasts;
@@ -45,6 +45,12 @@ impl Offers {
 }
 
 impl MarginState {
+    /// Returns the changes that a thread's answer carries, as HTML.
+    pub fn carried_html(&self, thread: ThreadId) -> Vec<String> {
+        let html = |change: &CarriedChange| if let CarriedChange::Shown { html, .. } = change { Some(html.clone()) } else { None };
+        self.diffs.read().iter().filter(|diff| diff.thread == thread).flat_map(|diff| &diff.carried).filter_map(html).collect()
+    }
+
     /// Fetches a thread's offer, and then that of the next comment to answer, so that its card does not grow under the pointer.
     pub fn fetch_offers(&self, thread: ThreadId) {
         let listed = self.listed.get_untracked();

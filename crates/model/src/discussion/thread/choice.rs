@@ -70,4 +70,6 @@ pub enum CarriedChange {
     Undone,
     /// The shown text is older than the change.
     Later,
+    /// It was chosen in another proposal, from which the thread has moved since.
+    Moved,
 }

@@ -11,7 +11,7 @@ use crate::drawings::diagrams::drawing::Drawing;
 use crate::drawings::diagrams::part::PlacedPart;
 
 /// More would bury the answer on the card.
-pub const MAX_LINES: usize = 6;
+pub const MAX_LINES: usize = crate::MAX_EXCERPT_LINES;
 
 pub struct DrawnChanges<'d> {
     old: &'d Diagrams,

@@ -50,7 +50,7 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
                     on:input=move |event| note.on_input(event)
                 ></textarea>
             </CommentField>
-            <Show when=move || lacks_words.get()><p class="thread-note" role="alert">"Write your reason first."</p></Show>
+            <Show when=move || lacks_words.get() && note.text.read().trim().is_empty()><p class="thread-note" role="alert">"Write your reason first."</p></Show>
             <div class="line" data-posts="">
                 <button
                     type="button"

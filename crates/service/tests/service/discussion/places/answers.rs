@@ -125,6 +125,21 @@ async fn the_card_ticks_up_to_three_own_changes_outside_other_comments_and_the_a
 }
 
 #[testkit::test]
+async fn a_long_addition_is_not_ticked_and_changes_that_a_card_cuts_off_do_not_count_as_seen(db: PgPool) {
+    let sentences = |word: &str, count: usize| (0..count).map(|nth| format!("Rule {nth} is {word} here.")).collect::<Vec<_>>().join(" ");
+    let scene = Scene::new(db, &format!("# Rules\n\n{}\n\nThe end.\n", sentences("old", 9))).await;
+    let (world @ World { ada, .. }, thread) = (&scene.world, scene.comment(&sentences("old", 8)).await);
+    let edits = scene.edit(ada, "The end.", "", &format!("\n\n{}", "More words follow. ".repeat(60).trim())).await;
+    assert_eq!(ticks(&scene.offer(ada, thread, &edited(edits)).await), [false; 60]);
+
+    world.write(ada, scene.proposal, &format!("# Rules\n\n{}\n\nThe end.\n", sentences("new", 9))).await;
+    let ticked = scene.offer(ada, thread, &ChangeChoice::default()).await.into_iter().map(|change| change.name).collect();
+    scene.answer(ada, thread, Outcome::Done, ChangeChoice { ticked, ..ChangeChoice::default() }).await;
+    let diff = scene.diff(ada, thread, Live).await.unwrap();
+    assert_eq!((diff.carried.len(), diff.shown.unwrap().1.new), (1, Vec::new()));
+}
+
+#[testkit::test]
 async fn a_program_names_its_changes_by_quotes_also_for_a_comment_on_the_whole_text(db: PgPool) {
     let scene = Scene::new(db, TEXT).await;
     let world @ World { ada, bo, .. } = &scene.world;

@@ -27,6 +27,12 @@ pub(crate) struct Carried {
 type Chosen<'a> = (usize, &'a AnswerRow, &'a ChosenChange);
 
 impl Carried {
+    /// Returns the changes that were chosen before the thread moved to this proposal, which has no revision to compare them with.
+    fn moved(answer: &AnswerRow, proposal: ProposalId) -> Option<Self> {
+        let changes: Vec<_> = answer.changes.iter().filter(|change| change.proposal != proposal).map(|_| CarriedChange::Moved).collect();
+        (!changes.is_empty()).then(|| Self { thread: answer.thread, revision: 0, changes, blocks: Blocks::default(), places: Vec::new() })
+    }
+
     /// Adds the changes to their thread's diff. A thread about the whole text has no diff without them.
     pub(in crate::discussion::threads::places) fn add_to(self, diffs: &mut Vec<PointDiff>) {
         let Self { thread, revision, changes, blocks, .. } = self;
@@ -51,6 +57,7 @@ impl Service {
         answers: &[AnswerRow],
         to: ComparisonSide,
     ) -> Result<Vec<Carried>> {
+        let mut carried: Vec<Carried> = answers.iter().filter_map(|answer| Carried::moved(answer, proposal)).collect();
         let mut by_revision: BTreeMap<i32, BTreeMap<ThreadId, Vec<Chosen<'_>>>> = BTreeMap::new();
         let mut placed: Vec<ThreadRow> = rows.iter().filter(|row| answers.iter().any(|answer| answer.thread == row.id)).cloned().collect();
         let all = answers.iter().flat_map(|answer| answer.changes.iter().map(move |change| (answer, change)));
@@ -60,9 +67,9 @@ impl Service {
             by_revision.entry(change.revision).or_default().entry(row.id).or_default().push((index, answer, change));
         }
         if by_revision.is_empty() {
-            return Ok(Vec::new());
+            return Ok(carried);
         }
-        let (mut texts, mut carried) = (ThreadTexts::open(self, proposal, placed).await?, Vec::new());
+        let mut texts = ThreadTexts::open(self, proposal, placed).await?;
         let sent = if let ComparisonSide::Revision(number) = to { texts.sent_at(number) } else { None };
         for (revision, threads) in by_revision.into_iter().rev() {
             if texts.sent_at(revision).is_some() && texts.can_load(ComparisonSide::Revision(revision)) {
@@ -83,7 +90,8 @@ impl ChangeList {
             missing.extend(now.is_empty().then(|| if is_later(answer) { CarriedChange::Later } else { CarriedChange::Undone }));
             found.extend(now.into_iter().filter(|change| !self.is_in_passage_of(*change, thread)));
         }
-        let is_shown = |change: usize| found.contains(&change) || self.is_in_passage_of(change, thread);
+        let own: Vec<usize> = (0..self.changes.len()).filter(|change| self.is_in_passage_of(*change, thread)).collect();
+        let is_shown = |change: usize| found.contains(&change) || (own.len() <= render::MAX_EXCERPT_LINES && own.contains(&change));
         let (mut blocks, shown) = (Blocks::default(), found.iter().map(|index| &self.changes[*index]));
         for change in shown.clone().filter(|change| change.is_whole) {
             if (0..self.changes.len()).filter(|other| self.changes[*other].block == change.block).all(is_shown) {

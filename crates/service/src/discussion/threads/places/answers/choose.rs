@@ -24,7 +24,7 @@ use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
 /// A card with more would be the comparison again.
-const MAX_CHOSEN: usize = 50;
+pub(super) const MAX_CHOSEN: usize = 50;
 
 /// More than anybody looks through. The ticked changes are offered in any case.
 const MAX_OFFERED: usize = 200;
@@ -125,7 +125,7 @@ impl Service {
         ticked.extend(
             kept.iter()
                 .enumerate()
-                .filter(|(_, change)| change.revision == revision)
+                .filter(|(_, change)| (change.proposal, change.revision) == (proposal, revision))
                 .flat_map(|(index, change)| list.find_chosen(change, index)),
         );
         for (nth, name) in names().enumerate() {

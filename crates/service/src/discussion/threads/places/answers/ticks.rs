@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use model::ids::ThreadId;
 use render::RangePair;
 
+use super::choose::MAX_CHOSEN;
 use super::{ChangeList, overlap};
 
 /// An author who has made more changes than this has probably worked on something else too, so the card asks instead.
@@ -29,7 +30,7 @@ impl ChangeList {
             .iter()
             .filter(|index| !index.checked_sub(1).is_some_and(|before| made.contains(&before) && self.continues(before)))
             .count();
-        if count <= MAX_TICKED { made } else { BTreeSet::new() }
+        if count <= MAX_TICKED && made.len() <= MAX_CHOSEN { made } else { BTreeSet::new() }
     }
 
     /// Returns whether a change and the next are in one new or removed block, such as a paragraph, which counts as one change.
