@@ -109,6 +109,7 @@ prove parallel random QUORUM_PARALLEL 300 service no_merge_removes_an_accepted
 prove histories random QUORUM_HISTORIES 10000 server random_history
 prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove answers random QUORUM_ANSWERS 30 service each_comment_comes_back_with_its_own_fix
+prove lives random QUORUM_LIVES 60 service every_place_agrees_on_where_a_design_stands
 prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
 prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
 prove yjs random QUORUM_CASES 100000 server rooms::differential::

@@ -23,7 +23,9 @@ pub use document::title::BarTitle;
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;
 pub use forms::checklist_select::ChecklistSelect;
+pub use forms::choice::RadioChoice;
 pub use forms::comment_field::{CommentField, comment_words, field_text, lacks_picture};
+pub use forms::dialog_actions::{DialogActions, close_on_success};
 pub use forms::field::{DateInput, Field, FormError, PasswordField};
 pub use forms::field_draft::{FieldDraft, RoutedPath, on_stored_draft};
 pub use forms::form_dialog::FormDialog;
@@ -48,6 +50,7 @@ pub use loading::resting::Resting;
 pub use picker::{
     ChosenRows, FIELD_HINT, InvitationControls, MadeLink, Picker, PickerField, chosen_row, person_row, remove_button, saved_role,
 };
+pub use reviews::correction_dialog::CorrectionDialog;
 pub use reviews::guest_list::{GuestList, guest_row};
 pub use reviews::review_actions::ReviewActions;
 pub use reviews::review_list::{ReviewList, carried_suffix};
@@ -67,7 +70,7 @@ pub use threads::margin::{MarginState, Permissions, ReadingAt, ThreadRail, Threa
 pub use threads::outbox::{FailedActsNotice, FailedActsWarning, decode_outgoing, encode_outgoing};
 pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, via_token};
-pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};
+pub use ui::badge::{Badge, StageBadge, Tone};
 pub use ui::button::{SubmitButton, is_hydrating, use_hydrated};
 pub use ui::copy::CopyButton;
 pub use ui::dialog::Dialog;

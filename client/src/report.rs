@@ -25,6 +25,9 @@ pub fn proposal(proposal: &Proposal) -> String {
         (None, None) => String::new(),
     };
     let reason = proposal.close_reason.as_deref().map(|reason| format!("\n{}", quote(reason))).unwrap_or_default();
+    if proposal.paused {
+        return format!("D-{design}/P-{number} “{title}”: paused{detail}. Its design was ended, so it cannot be merged.\n{url}");
+    }
     let names: Vec<String> = proposal.awaited.iter().filter(|_| status == "ready").map(person).collect();
     let awaited = if names.is_empty() { String::new() } else { format!(" Still awaited: {}.", names.join(", ")) };
     format!("D-{design}/P-{number} “{title}”: {}{detail}.{awaited}\n{url}{reason}", words(status))

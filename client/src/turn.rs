@@ -76,7 +76,7 @@ impl ReviewState {
                 self.proposal.status == "ready" || self.proposal.conflicts > 0 || self.reviews.iter().any(calls)
             }
         };
-        self.has_ended() || !self.points.is_empty() || is_called
+        self.has_ended() || self.proposal.paused || !self.points.is_empty() || is_called
     }
 
     /// Returns whether nothing will come of waiting, unless somebody looks at the proposal unasked.

@@ -1,4 +1,4 @@
--- The schema after migrations/0088_answers_and_turns.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0089_standing.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -29,6 +29,14 @@ begin
     end if;
     return null;
 end
+$$;
+
+CREATE FUNCTION approvers(of_design uuid) RETURNS SETOF uuid
+    LANGUAGE sql STABLE
+    AS $$
+    select distinct (vote -> 'by' ->> 'id')::uuid
+    from decisions, jsonb_array_elements(votes) as vote
+    where design = of_design and vote @> '{"counted": true}' and vote -> 'by' ->> 'id' is not null
 $$;
 
 CREATE FUNCTION ask_again(team uuid) RETURNS void
@@ -106,6 +114,8 @@ CASE
     WHEN (changed_at <= imported_at) THEN COALESCE(dated_at, '1970-01-01 00:00:00+00'::timestamp with time zone)
     ELSE changed_at
 END) STORED NOT NULL,
+    built_version integer,
+    built_at timestamp with time zone,
     CONSTRAINT designs_check CHECK (((successor IS NULL) OR ((state = 'superseded'::text) AND (successor <> id)))),
     CONSTRAINT designs_check1 CHECK (((review_by IS NULL) OR (state = ANY (ARRAY['accepted'::text, 'implemented'::text])))),
     CONSTRAINT designs_kind_check CHECK ((kind = ANY (ARRAY['new_service'::text, 'data_migration'::text, 'api_change'::text, 'incident_follow_up'::text]))),
@@ -230,7 +240,7 @@ CREATE TABLE inbox (
     put_away boolean DEFAULT false NOT NULL,
     chat_since timestamp with time zone,
     mailed_as uuid,
-    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text])))
+    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text, 'recheck'::text])))
 );
 
 CREATE FUNCTION decision_stands(entry inbox) RETURNS boolean
@@ -510,7 +520,8 @@ CREATE FUNCTION index_decision() RETURNS trigger
     AS $$
 begin
     insert into search_passages (design, team, proposal, body)
-    select id, team, new.proposal, concat_ws(E'\n', new.summary, without_authors(new.why, new.erased_names)) from designs where id = new.design
+    select id, team, new.proposal, concat_ws(E'\n', coalesce(new.corrected_summary, new.summary), without_authors(new.why, new.erased_names))
+    from designs where id = new.design
     on conflict (proposal) where proposal is not null do update set body = excluded.body;
     return null;
 end
@@ -585,6 +596,15 @@ CREATE FUNCTION is_open_on(pull pull_requests, repository text, repository_id bi
     select pull.state = 'open' and pull.head = $4
         and coalesce(case when $2 like '%/%' then pull.repository_id = $3 end, pull.repository = $2)
 $_$;
+
+CREATE FUNCTION is_paused(reason text, detail jsonb, proposal_state text, design_state text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select design_state in ('superseded', 'withdrawn') and (
+        reason in ('follow_up', 'recheck') or proposal_state in ('draft', 'in_review')
+            and (reason not in ('mentioned', 'access_asked', 'access_given', 'reader_joined') or detail ? 'look')
+    )
+$$;
 
 CREATE TABLE samples (
     team uuid NOT NULL,
@@ -746,6 +766,12 @@ begin
     where designs.id = new.design and sources.design = new.design and origin is not null and not origin ? 'moved';
     return null;
 end
+$$;
+
+CREATE FUNCTION moment(at timestamp with time zone, zone text) RETURNS jsonb
+    LANGUAGE sql STABLE
+    AS $$
+    select case when at is not null then jsonb_build_object('at', at, 'day', (at at time zone zone)::date) end
 $$;
 
 CREATE FUNCTION note_written() RETURNS trigger
@@ -1223,6 +1249,79 @@ CREATE FUNCTION sees_picture_in_answer(team uuid, hash bytea, viewer uuid) RETUR
     select sees_picture(team, hash, viewer, with_answers => true)
 $$;
 
+CREATE FUNCTION standing(subject designs, viewer uuid, seen_at timestamp with time zone) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$
+declare
+    zone text := (select usable_zone(time_zone) from teams where id = subject.team);
+    decided jsonb;
+    ending jsonb;
+    moved jsonb;
+    built_version integer := case when subject.state = 'implemented' then subject.version else subject.built_version end;
+begin
+    if subject.version = 0 then
+        select jsonb_build_object('proposal', state, 'closed_as', closed_as, 'words', case
+            when state <> 'closed' then null
+            when subject.imported_at is not null and starts_with(close_reason, 'Imported from ') then '{"source": "closing", "text": ""}'
+            else jsonb_build_object('source', 'closing', 'text', coalesce(close_reason, ''), 'when', moment(closed_at, zone))
+        end) into decided
+        from proposals
+        where design = subject.id
+        order by state = 'closed', closed_as is null, closed_at desc, number desc
+        limit 1;
+    else
+        select jsonb_build_object('words', jsonb_build_object(
+            'source', case when subject.version = 1 then 'decision' when summaries.words is null then 'amendment' else 'summary' end,
+            'text', coalesce(
+                summaries.corrected_words, summaries.words, decisions.corrected_summary, decisions.summary,
+                case when decisions.imported is null then nullif(without_authors(decisions.why, decisions.erased_names), '') end,
+                (select title from proposals where id = decisions.proposal and subject.version > 1), ''
+            ),
+            'when', case when decisions.imported is null then moment(decisions.merged_at, zone) end
+        )) into decided
+        from decisions
+        left join summaries on summaries.design = decisions.design and summaries.version = decisions.version
+        where decisions.design = subject.id and decisions.version = subject.version;
+    end if;
+    if subject.state in ('superseded', 'withdrawn') then
+        select jsonb_build_object(
+            'by', case when ended.at is not null then (
+                jsonb_build_object('id', accounts.id, 'name', coalesce(accounts.name, 'former member'), 'via', ended.via)
+            ) end,
+            'when', moment(ended.at, zone),
+            -- A mention reads as its name.
+            'reason', regexp_replace(coalesce(ended.detail ->> 'reason', ''), '\[(@(?:\\.|[^]\\])*)\]\([^()]*#(?:person|group)-[^()]*\)', '\1', 'g'),
+            'successor', (
+                select jsonb_build_object(
+                    'number', number, 'name', coalesce(teams.prefix, 'D') || '-' || number, 'title', case when not restricted then title end
+                )
+                from designs where id = subject.successor and readable(designs, viewer)
+            )
+        ) into ending
+        from teams
+        left join (
+            select account, via, detail, at from history where design = subject.id and verb = 'became' order by at desc, id desc limit 1
+        ) as ended on ended.detail ->> 'state' = subject.state
+        left join accounts on accounts.id = ended.account
+        where teams.id = subject.team;
+    end if;
+    if subject.moved_to is not null then
+        select jsonb_build_object('team', slug, 'number', number) into moved
+        from designs join teams on teams.id = designs.team
+        where designs.id = subject.moved_to;
+    end if;
+    return coalesce(decided, '{}') || jsonb_build_object(
+        'state', subject.state, 'version', subject.version, 'archived', subject.archived_at is not null, 'moved_to', moved, 'end', ending,
+        'built', case when built_version is not null then jsonb_build_object(
+            'version', built_version, 'when', case when subject.built_version = built_version then moment(subject.built_at, zone) end
+        ) end,
+        'recheck', case when subject.review_by is not null then jsonb_build_object(
+            'by', subject.review_by, 'days_left', subject.review_by - (seen_at at time zone zone)::date
+        ) end
+    );
+end
+$$;
+
 CREATE FUNCTION state_event() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -1480,7 +1579,8 @@ CREATE TABLE contributions (
     account uuid NOT NULL,
     first_seq bigint NOT NULL,
     first_at timestamp with time zone,
-    last_seq bigint
+    last_seq bigint,
+    via text
 )
 WITH (fillfactor='50');
 
@@ -1754,6 +1854,8 @@ CREATE TABLE decisions (
     imported jsonb,
     erased_names text[] DEFAULT '{}'::text[] NOT NULL,
     awaited uuid[],
+    corrected_summary text,
+    CONSTRAINT decisions_corrected_summary_check CHECK (((length(corrected_summary) >= 1) AND (length(corrected_summary) <= 2000))),
     CONSTRAINT decisions_summary_check CHECK (((length(summary) >= 1) AND (length(summary) <= 2000)))
 );
 
@@ -1764,7 +1866,7 @@ CREATE VIEW decision_log AS
     'accepted'::text AS outcome,
     decisions.merged_at AS at,
     decisions.merged_by AS account,
-    decisions.summary,
+    COALESCE(decisions.corrected_summary, decisions.summary) AS summary,
     without_authors(decisions.why, decisions.erased_names) AS why,
     (decisions.imported IS NOT NULL) AS is_imported
    FROM decisions
@@ -2096,7 +2198,7 @@ CREATE VIEW open_follow_ups AS
      JOIN active_members members ON (((members.team = threads.team) AND (members.account = threads.assignee))))
      JOIN proposals ON (((proposals.id = COALESCE(threads.proposal, threads.origin)) AND (proposals.state <> 'closed'::text))))
      JOIN designs ON (((designs.id = threads.design) AND (designs.archived_at IS NULL) AND readable(designs.*, threads.assignee))))
-  WHERE ((threads.due IS NOT NULL) AND (threads.resolved_at IS NULL));
+  WHERE ((threads.due IS NOT NULL) AND (threads.resolved_at IS NULL) AND (designs.state <> ALL (ARRAY['superseded'::text, 'withdrawn'::text])));
 
 CREATE TABLE outgoing_mail (
     id uuid NOT NULL,
@@ -2287,6 +2389,15 @@ UNION ALL
    FROM (reviews
      JOIN proposals ON ((proposals.id = reviews.proposal)))
   WHERE ((reviews.summary <> ''::text) AND (reviews.carried_from IS NULL) AND (reviews.point IS NULL));
+
+CREATE TABLE reminders (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    design uuid NOT NULL,
+    thread uuid,
+    account uuid NOT NULL,
+    due date NOT NULL,
+    has_passed boolean NOT NULL
+);
 
 CREATE TABLE retired_numbers (
     team uuid NOT NULL,
@@ -2514,6 +2625,8 @@ CREATE TABLE summaries (
     account uuid,
     via text DEFAULT current_via(),
     at timestamp with time zone NOT NULL,
+    corrected_words text,
+    CONSTRAINT summaries_corrected_words_check CHECK (((length(corrected_words) >= 1) AND (length(corrected_words) <= 2000))),
     CONSTRAINT summaries_words_check CHECK (((length(words) >= 1) AND (length(words) <= 2000)))
 );
 
@@ -2564,7 +2677,7 @@ CREATE VIEW turns AS
      JOIN active_members members ON (((members.team = inbox.team) AND (members.account = inbox.account))))
      JOIN proposals ON ((proposals.id = inbox.proposal)))
      JOIN designs ON (((designs.id = proposals.design) AND (designs.archived_at IS NULL) AND readable(designs.*, inbox.account))))
-  WHERE ((inbox.done_at IS NULL) AND (inbox.reason <> 'watched'::text) AND ((proposals.state <> 'closed'::text) OR ((inbox.detail ->> 'within'::text) = ANY (ARRAY['closing'::text, 'state'::text]))));
+  WHERE ((inbox.done_at IS NULL) AND (inbox.reason <> 'watched'::text) AND ((proposals.state <> 'closed'::text) OR ((inbox.detail ->> 'within'::text) = ANY (ARRAY['closing'::text, 'state'::text]))) AND (NOT is_paused(inbox.reason, inbox.detail, proposals.state, designs.state)));
 
 CREATE VIEW unset_statuses AS
  SELECT pull_requests.connection,
@@ -2606,7 +2719,7 @@ CREATE VIEW written_decisions AS
     decisions.version,
     NULL::text AS closed_as,
     decisions.merged_at AS at,
-    decisions.summary,
+    COALESCE(decisions.corrected_summary, decisions.summary) AS summary,
         CASE
             WHEN (decisions.imported IS NULL) THEN without_authors(decisions.why, decisions.erased_names)
             ELSE NULL::text
@@ -2863,6 +2976,12 @@ ALTER TABLE ONLY readers
 ALTER TABLE ONLY reading_lists
     ADD CONSTRAINT reading_lists_key UNIQUE NULLS NOT DISTINCT (proposal, account, "group");
 
+ALTER TABLE ONLY reminders
+    ADD CONSTRAINT reminders_design_thread_account_due_has_passed_key UNIQUE NULLS NOT DISTINCT (design, thread, account, due, has_passed);
+
+ALTER TABLE ONLY reminders
+    ADD CONSTRAINT reminders_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY retired_numbers
     ADD CONSTRAINT retired_numbers_pkey PRIMARY KEY (team, number);
 
@@ -3020,6 +3139,8 @@ CREATE INDEX designs_owner ON designs USING btree (owner);
 
 CREATE INDEX designs_restricted ON designs USING btree (team) WHERE restricted;
 
+CREATE INDEX designs_review_by ON designs USING btree (review_by) WHERE (review_by IS NOT NULL);
+
 CREATE INDEX designs_successor ON designs USING btree (successor) WHERE (successor IS NOT NULL);
 
 CREATE INDEX designs_title_words ON designs USING gin (title_words);
@@ -3125,6 +3246,8 @@ CREATE INDEX pull_requests_open ON pull_requests USING btree (connection, reposi
 CREATE INDEX rate_limits_updated_at ON rate_limits USING btree (updated_at);
 
 CREATE INDEX reactions_account ON reactions USING btree (account);
+
+CREATE INDEX reminders_thread ON reminders USING btree (thread) WHERE (thread IS NOT NULL);
 
 CREATE INDEX returned_edits_account ON returned_edits USING btree (account);
 
@@ -3239,6 +3362,10 @@ CREATE TRIGGER connections_sample BEFORE INSERT ON connections FOR EACH ROW WHEN
 CREATE TRIGGER connections_statuses AFTER UPDATE OF off, secrets ON connections FOR EACH ROW WHEN ((new.off IS NULL)) EXECUTE FUNCTION connection_statuses();
 
 CREATE TRIGGER decisions_changed_ranking AFTER UPDATE OF summary, why, erased_names ON decisions FOR EACH ROW WHEN ((((old.summary IS DISTINCT FROM new.summary) OR (old.why IS DISTINCT FROM new.why)) OR (old.erased_names IS DISTINCT FROM new.erased_names))) EXECUTE FUNCTION queue_text();
+
+CREATE TRIGGER decisions_corrected_ranking AFTER UPDATE OF corrected_summary ON decisions FOR EACH ROW EXECUTE FUNCTION queue_text();
+
+CREATE TRIGGER decisions_corrected_search AFTER UPDATE OF corrected_summary ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
 
 CREATE TRIGGER decisions_erased_ranking AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION forget_text();
 
@@ -3363,6 +3490,8 @@ CREATE TRIGGER sessions_sample BEFORE INSERT ON sessions FOR EACH ROW WHEN ((sam
 CREATE TRIGGER suggested_edits_pictures AFTER INSERT OR UPDATE OF replacement ON suggested_edits FOR EACH ROW WHEN ((strpos(new.replacement, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
 CREATE TRIGGER suggestions_events AFTER INSERT ON suggestions FOR EACH ROW EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER summaries_corrected_ranking AFTER UPDATE OF corrected_words ON summaries FOR EACH ROW EXECUTE FUNCTION queue_text();
 
 CREATE TRIGGER summaries_ranking AFTER INSERT ON summaries FOR EACH ROW EXECUTE FUNCTION queue_text();
 
@@ -3717,6 +3846,15 @@ ALTER TABLE ONLY reading_lists
 
 ALTER TABLE ONLY reading_lists
     ADD CONSTRAINT reading_lists_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reminders
+    ADD CONSTRAINT reminders_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reminders
+    ADD CONSTRAINT reminders_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reminders
+    ADD CONSTRAINT reminders_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY retired_numbers
     ADD CONSTRAINT retired_numbers_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;

@@ -154,7 +154,7 @@ const OPEN: PageCase[] = [
   [`${D}/2/proposals/1/architecture`],
   [`${D}/2/proposals/1/history`],
   [`${D}/2/proposals/1/review?from=accepted&to=2&view=source`],
-  [`${D}/2/proposals/1/read`, acts('Merge'), acts('Reject…', 'Reject')],
+  [`${D}/2/proposals/1/read`, acts('Merge'), acts('End…', 'End this design')],
   ...variants([`${D}/2/proposals/1/read?text=1`], [`${D}/2/proposals/1/history?at=1`], [`${D}/2/proposals/1/history?from=at-1&to=live`]),
   // Approved.
   [`${D}/4/proposals/1`, acts('Merge')],

@@ -1,5 +1,4 @@
 // Designs: creating, importing, renaming, archiving and deleting them, proposing and closing changes, and decisions.
-import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { filterBy, rows } from '../fixtures/design-list.ts'
 import { bar, editor, exportedText, hydrated, importDesign, openDetails, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
@@ -138,7 +137,7 @@ test('a design is renamed in place, archived, restored, and deleted unless it ha
   await page.goto(`/teams/${team.slug}/designs/2`)
   await hydrated(page)
   await page.getByRole('button', { name: 'More about this design' }).click()
-  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Print or save as PDF', 'Rename', 'Change state…', 'Set re-check date…', 'Archive', 'Move to another team…'])
+  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Print or save as PDF', 'Rename', 'Mark as implemented…', 'Set re-check date…', 'End…', 'Archive', 'Move to another team…'])
   await page.getByRole('button', { name: 'Rename' }).click()
   await page.getByRole('textbox', { name: 'Title' }).fill('Settled')
   await page.keyboard.press('Tab')
@@ -165,7 +164,7 @@ test('a change to an accepted design is proposed, closed with a reason and reope
   await page.getByRole('button', { name: 'More about this proposal' }).click()
   await page.getByRole('button', { name: 'Close…' }).click()
   const close = page.getByRole('dialog', { name: 'Close this proposal' })
-  await close.getByLabel('Reason').fill('Overtaken by events.')
+  await close.getByLabel('Why?').fill('Overtaken by events.')
   await close.getByRole('button', { name: 'Close proposal' }).click()
   await expect(page.getByText('Closed: Overtaken by events.')).toBeVisible()
   await expect(editor(page)).toHaveAttribute('contenteditable', 'false')
@@ -209,48 +208,6 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(page.getByRole('region', { name: 'Risks' })).toContainText('None.')
   await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
 })
-
-test('a superseded design and its successor link to each other, and the successor becomes overdue for a re-check', { tag: '@prove' }, async ({ team }) => {
-  const ann = await team.signInAs('Ann')
-  const [api, rita] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter'))]
-  await createMergedDesign(api, rita, 'Two ledgers', '# Two ledgers\n')
-  await createMergedDesign(api, rita, 'One ledger', '# One ledger\n')
-  const { page } = ann
-  await page.goto(`/teams/${team.slug}/designs/1`)
-  await hydrated(page)
-  await chooseFromMenu(page, 'Change state…')
-  const dialog = page.getByRole('dialog', { name: 'Change state' })
-  await dialog.getByLabel('New state').selectOption('superseded')
-  await dialog.getByLabel('Number of the design that replaces it').fill('2')
-  await dialog.getByLabel('Reason').fill('One is enough.')
-  await dialog.getByRole('button', { name: 'Change state' }).click()
-  await expect(page.getByRole('button', { name: 'Propose a change' })).toHaveCount(0)
-  await page.getByRole('link', { name: 'D-2 One ledger' }).click()
-  await page.waitForURL(/\/designs\/2$/)
-  await expect(page.getByRole('link', { name: 'D-1 Two ledgers' })).toBeVisible()
-  await hydrated(page)
-  await chooseFromMenu(page, 'Set re-check date…')
-  const recheck = page.getByRole('dialog', { name: 'Set re-check date' })
-  await recheck.getByLabel('Re-check by').fill('2020-01-31')
-  await recheck.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByText('Re-check by 31 January 2020')).toBeVisible()
-  await page.goto(`/teams/${team.slug}`)
-  await hydrated(page)
-  await filterBy(page, 'Re-check overdue')
-  await expect(page).toHaveURL(/\?overdue=1$/)
-  await expect(rows(page)).toHaveText([/One ledger.*Re-check overdue/])
-
-  await page.goto(`/teams/${team.slug}/designs/1/decisions/1`)
-  await expect(page.getByRole('main')).toContainText(/Superseded by\s*D-2 One ledger/)
-  await page.goto(`/teams/${team.slug}/designs/1/history`)
-  await expect(page.getByRole('main').getByRole('listitem').first()).toContainText('marked it as superseded by D-2: One is enough.')
-})
-
-/** Chooses an item in the design's menu. */
-async function chooseFromMenu (page: Page, words: string): Promise<void> {
-  await page.getByRole('button', { name: 'More about this design' }).click()
-  await page.getByRole('group', { name: 'More about this design' }).getByRole('button', { name: words, exact: true }).click()
-}
 
 /** Creates a design and merges its first proposal. */
 async function createMergedDesign (author: RestClient, reviewer: RestClient, title: string, markdown: string): Promise<Design> {

@@ -92,7 +92,7 @@ test('a viewer is offered no change, except to leave the team', async ({ team })
   await api.send(proposal)
   const { page, context } = await team.signInAs('Vera', 'viewer')
   const main = page.getByRole('main')
-  const writes = /New design|Propose|Rename|Archive|Delete|Send|Merge|Close…|Reject…|Hold|Comment|Resolve$|Submit/
+  const writes = /New design|Propose|Rename|Archive|Delete|Send|Merge|Close…|End…|Hold|Comment|Resolve$|Submit/
   for (const path of [`/designs/${number}`, ...['write', 'review'].map((view) => `/designs/${number}/proposals/1/${view}`)]) {
     await page.goto(`/teams/${team.slug}${path}`)
     await hydrated(page)

@@ -1,5 +1,6 @@
 //! Reviews and reviewers of a proposal.
 
+pub mod correction_dialog;
 pub mod guest_list;
 pub mod review_actions;
 pub mod review_list;

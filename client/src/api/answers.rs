@@ -111,6 +111,9 @@ pub struct Proposal {
     pub next: Option<NextStep>,
     #[serde(default)]
     pub awaited: Vec<Person>,
+    /// Whether its design is ended.
+    #[serde(default)]
+    pub paused: bool,
 }
 
 impl Proposal {

@@ -11,6 +11,9 @@ use crate::name::TextName;
 /// What holds today.
 #[derive(Deserialize)]
 pub struct Standing {
+    /// Missing if the server is too old.
+    #[serde(rename = "standing")]
+    pub today: Option<Today>,
     pub title: String,
     pub state: String,
     pub state_reason: Option<String>,
@@ -26,6 +29,37 @@ pub struct Standing {
     pub follow_ups: Vec<FollowUp>,
     /// Newest first.
     pub amendments: Vec<Amendment>,
+}
+
+/// Where a design stands, as every answer that names the design has it.
+#[derive(Deserialize)]
+pub struct Today {
+    /// Why its words no longer hold.
+    pub notice: Option<String>,
+    pub version: i32,
+    pub end: Option<End>,
+    pub built: Option<Built>,
+    pub review_by: Option<String>,
+    pub overdue: bool,
+}
+
+#[derive(Deserialize)]
+pub struct End {
+    pub by: Option<Person>,
+    pub at: Option<String>,
+    pub successor: Option<i32>,
+}
+
+#[derive(Deserialize)]
+pub struct Built {
+    pub version: i32,
+}
+
+#[derive(Deserialize)]
+pub struct Correction {
+    pub earlier: String,
+    pub by: String,
+    pub at: String,
 }
 
 #[derive(Deserialize)]
@@ -90,6 +124,9 @@ pub struct Amendment {
 /// The record of one merge.
 #[derive(Deserialize)]
 pub struct Merge {
+    pub standing: Option<Today>,
+    #[serde(default)]
+    pub corrections: Vec<Correction>,
     pub version: i32,
     pub title: String,
     pub proposal: i32,
@@ -121,6 +158,7 @@ pub struct OpenThread {
 
 #[derive(Deserialize)]
 pub struct RelatedDesign {
+    pub standing: Option<Today>,
     pub number: i32,
     pub title: String,
     state: String,

@@ -5,6 +5,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::answers::{WithJson, state_word};
+use super::decisions::Today;
 use super::{Api, query, unexpected};
 use crate::Result;
 
@@ -59,6 +60,7 @@ pub struct Correction {
 
 #[derive(Deserialize)]
 pub struct ListedDesign {
+    pub standing: Option<Today>,
     pub number: i32,
     pub title: String,
     state: String,

@@ -5,7 +5,9 @@ use render::strip_mentions;
 
 use super::{day, paragraphs, person, review, said, words};
 use crate::api::answers::{ListedProposal, is_open};
-use crate::api::decisions::{Amendment, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Summary, Vote};
+use crate::api::decisions::{
+    Amendment, Correction, End, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Summary, Today, Vote,
+};
 use crate::name::TextName;
 use crate::overview::Overview;
 
@@ -40,7 +42,7 @@ impl Detail {
 pub fn overview(overview: &Overview, detail: Detail) -> String {
     let Overview { number, standing, proposals, proposal } = overview;
     let Standing { decision, refusal, risks, follow_ups, amendments, .. } = &**standing;
-    let is_full = detail == Detail::Full;
+    let (is_full, has_ended) = (detail == Detail::Full, matches!(overview.state(), "superseded" | "withdrawn"));
     let is_other = |one: &&ListedProposal| is_open(&one.state) && proposal.as_ref().is_none_or(|shown| shown.number != one.number);
     let open = |one: &ListedProposal| detail.said(&format!("D-{number}/P-{} “{}”, {}", one.number, one.title, words(&one.state)), &one.why);
     // A refusal has said all that there is to say about its proposal.
@@ -51,7 +53,8 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
     });
     let parts = [
         Some(state(overview, detail)),
-        standing.current_summary.as_ref().map(|one| summarised("Current summary", one, detail)),
+        standing.today.as_ref().and_then(progress),
+        standing.current_summary.as_ref().map(|one| summarised(if has_ended { "Last summary" } else { "Current summary" }, one, detail)),
         decision.as_ref().map(|decision| first_decision(decision, detail)),
         standing.earlier_summary.as_ref().filter(|one| one.version > 1).map(|one| summarised("Earlier summary", one, detail)),
         refusal.as_ref().map(|refusal| refused(refusal, detail)),
@@ -59,7 +62,7 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
         detail.list("Retired risks", risks.iter().rev().filter(|one| is_full && one.retired.is_some()).map(|one| risk(one, detail))),
         detail.list("Follow-ups", follow_ups.iter().filter(|one| is_full || !one.done).map(|one| follow_up(one, detail))),
         detail.list("Amendments, newest first", amendments.iter().map(|one| amendment(*number, one, detail))),
-        detail.list("Open proposals", proposals.iter().filter(is_other).map(open)),
+        detail.list(if has_ended { "Paused proposals" } else { "Open proposals" }, proposals.iter().filter(is_other).map(open)),
         proposal,
         decision.as_ref().filter(|_| is_full).map(|decision| where_to_read_on(*number, decision)),
     ];
@@ -89,8 +92,9 @@ pub fn text_below(overview: &Overview, part: Option<TextName>, revision: Option<
 }
 
 fn state(overview: &Overview, detail: Detail) -> String {
-    let Standing { title, state_reason, successor, moved_to, archived, .. } = &*overview.standing;
-    let successor = successor.map(|number| format!(" by D-{number}")).unwrap_or_default();
+    let Standing { title, state_reason, successor, moved_to, archived, today, .. } = &*overview.standing;
+    let end = today.as_ref().and_then(|today| today.end.as_ref());
+    let successor = end.map_or(*successor, |end| end.successor).map(|number| format!(" by D-{number}")).unwrap_or_default();
     let place = match moved_to {
         Some(there) => format!(", and has moved to {there}"),
         None if *archived => ", and archived".into(),
@@ -98,6 +102,18 @@ fn state(overview: &Overview, detail: Detail) -> String {
     };
     let lead = format!("D-{} “{title}” is {}{successor}{place}", overview.number, overview.state());
     detail.said(&lead, &strip_mentions(state_reason.as_deref().unwrap_or_default()))
+}
+
+/// Says who ended the design, what is built, and what is due.
+fn progress(Today { version, end, built, review_by, overdue, .. }: &Today) -> Option<String> {
+    let ended = end.as_ref().and_then(|End { by, at, .. }| {
+        Some(format!("{} ended it on {}. What follows held until then.", person(by.as_ref()?), day(at.as_ref()?)))
+    });
+    let built = built.as_ref().filter(|built| built.version < *version);
+    let built = built.map(|built| format!("Version {} is built. Version {version} is not marked as built.", built.version));
+    let due = review_by.as_ref().map(|date| format!("Its re-check {} due on {date}.", if *overdue { "was" } else { "is" }));
+    let sentences: Vec<String> = [ended, built, due].into_iter().flatten().collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 fn first_decision(FirstDecision { summary, approvers, imported, at }: &FirstDecision, detail: Detail) -> String {
@@ -137,9 +153,15 @@ fn amendment(design: i32, Amendment { version, title, summary, by, at }: &Amendm
     detail.said(&format!("D-{design}@v{version} “{title}”, by {by} on {}", day(at)), summary)
 }
 
+/// Says why one merge's words may no longer hold.
+fn since_then(design: i32, version: i32, today: &Today) -> Option<String> {
+    let amended = (today.version > version).then(|| format!("D-{design} was amended since. Version {} is the newest.", today.version));
+    today.notice.as_ref().map(|notice| said(&format!("D-{design} no longer holds"), notice)).or(amended)
+}
+
 pub fn merge(
     design: i32,
-    Merge { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, current_summary }: &Merge,
+    Merge { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, current_summary, standing, corrections }: &Merge,
 ) -> String {
     let how = if imported.is_some() { "imported it".into() } else { format!("merged P-{proposal}") };
     let lead = format!("D-{design}@v{version} “{title}”: {} {how} on {}", person(by), day(at));
@@ -155,9 +177,13 @@ pub fn merge(
         said(lead, outcome.as_deref().unwrap_or_default()) + &passage
     };
     let others = open_threads.iter().filter(|thread| risks.is_empty() || thread.fate.as_deref() != Some("risk"));
+    let corrected =
+        |Correction { earlier, by, at }: &Correction| said(&format!("{by} corrected a summary on {}. It read", day(at)), earlier);
     let parts = [
+        standing.as_ref().and_then(|today| since_then(design, *version, today)),
         Some(said(&lead, summary.as_deref().unwrap_or_default())),
         current_summary.as_ref().map(|one| summarised("Summary", one, Detail::Full)),
+        Detail::Full.list("Corrections", corrections.iter().map(corrected)),
         Detail::Full.list("Reviews, oldest first", votes.iter().map(vote)),
         Detail::Full.list("Risks", risks.iter().map(|one| risk(one, Detail::Full))),
         Detail::Full.list("Threads that were open", others.map(open)),

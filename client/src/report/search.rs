@@ -2,7 +2,7 @@
 
 use model::sentence::{strip_tags, truncate_quote};
 
-use crate::api::decisions::RelatedDesign;
+use crate::api::decisions::{RelatedDesign, Today};
 use crate::api::search::{Correction, Designs, ListedDesign};
 
 /// Enough to tell whether a design is worth reading.
@@ -30,7 +30,7 @@ fn design(design: &ListedDesign) -> String {
         .map(|hit| format!("  > {}{}: {}", hit.kind, proposal_in(&hit.link), plain(&hit.snippet)));
     [format!("- D-{number} “{title}” ({}){missing}", design.state())]
         .into_iter()
-        .chain(design.today.as_deref().and_then(today))
+        .chain(lead(design.standing.as_ref(), design.today.as_deref()))
         .chain(decision)
         .chain(hits)
         .collect::<Vec<_>>()
@@ -41,15 +41,19 @@ pub fn related(designs: &[RelatedDesign]) -> String {
     let row = |design: &RelatedDesign| {
         [format!("- D-{} “{}” ({})", design.number, design.title, design.state())]
             .into_iter()
-            .chain(design.today.as_deref().and_then(today))
+            .chain(lead(design.standing.as_ref(), design.today.as_deref()))
             .chain(decided(&design.decision))
     };
     let rows: Vec<String> = designs.iter().flat_map(row).collect();
     if rows.is_empty() { NONE_FOUND.into() } else { rows.join("\n") }
 }
 
-fn today(words: &str) -> Option<String> {
-    decided(&format!("today: {words}"))
+/// Returns why the design no longer holds, and then the words of an amended design.
+fn lead(standing: Option<&Today>, words: Option<&str>) -> impl Iterator<Item = String> + use<> {
+    let notice = standing.and_then(|standing| standing.notice.as_deref());
+    let label = if notice.is_some() { "until then" } else { "today" };
+    let notice = notice.and_then(|notice| decided(&format!("no longer holds: {notice}")));
+    notice.into_iter().chain(words.and_then(|words| decided(&format!("{label}: {words}"))))
 }
 
 fn decided(decision: &str) -> Option<String> {

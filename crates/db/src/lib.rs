@@ -24,7 +24,7 @@ pub use library::{
     access_requests, attachments, backlinks, designs, history, imports, kept_files, labels, looks, maps, moves, owners, participants,
     pictures, policies, ranking, readers, search, sources, templates, versions,
 };
-pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes};
+pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes, reminders};
 pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, restores, schema, security_events};
 pub use people::{
     access, accounts, directory, erasure, groups, holdings, invitations, rules, samples, team_life, teams, time_zones, tokens,

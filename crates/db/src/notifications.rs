@@ -6,3 +6,4 @@ pub mod inbox;
 pub mod mailing;
 pub mod outgoing_mail;
 pub mod quotes;
+pub mod reminders;

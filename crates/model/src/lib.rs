@@ -23,7 +23,7 @@ pub use discussion::{anchor, comment_pictures, debate, outgoing, rail, reaction,
 pub use integrations::{integration, pull_request};
 pub use library::{
     architecture, architecture_edit, design, file_path, label, lifecycle, listing, map, name_list, origin, owner, picture, policy,
-    references, search, sharing, source, template,
+    references, search, sharing, source, standing, template,
 };
 pub use notifications::{home, inbox, mailing};
 pub use operating::{instance, job_retry};

@@ -17,4 +17,5 @@ pub mod references;
 pub mod search;
 pub mod sharing;
 pub mod source;
+pub mod standing;
 pub mod template;

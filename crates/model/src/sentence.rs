@@ -4,7 +4,7 @@ mod dates;
 mod html;
 mod sizes;
 
-pub use dates::{say_date, say_day, say_stored_date};
+pub use dates::{parse_stored_date, say_date, say_day, say_stored_date};
 pub use html::strip_tags;
 pub use sizes::format_bytes;
 

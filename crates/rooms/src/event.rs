@@ -64,6 +64,7 @@ pub struct JoinRequest {
     /// The connection's id, unique in the process.
     pub peer: u64,
     pub identity: PeerIdentity,
+    pub token: Option<model::ids::TokenId>,
     /// The token's scope in this document, where `draft` is one of the other two. A browser session is limited only by its account's role.
     pub scope: Scope,
     /// Whether the account may write.

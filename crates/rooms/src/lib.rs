@@ -270,6 +270,7 @@ impl Rooms {
         let join = JoinRequest {
             peer,
             identity: PeerIdentity::new(caller.account, &caller.name),
+            token: caller.token.map(|token| token.id),
             scope,
             may_write: role.may(Permission::Write),
             acks: wants_acks,

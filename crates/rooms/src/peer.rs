@@ -5,13 +5,16 @@ use std::fmt;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use model::ids::AccountId;
+use model::ids::{AccountId, TokenId};
 use model::token::Scope;
 use tokio::sync::mpsc;
 use tokio::time::{Duration, Instant};
 
 use super::event::{JoinRequest, RoomEvent};
 use super::registry::SocketSlot;
+
+/// A row that carries a token costs a transaction, so most keystrokes of a program must go without.
+const TOKEN_NAMING_PAUSE: Duration = Duration::from_mins(1);
 
 /// Why a connection ends, as a websocket close code and reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,6 +126,9 @@ enum Gap {
 /// A room's state for one connection.
 pub struct PeerState {
     pub identity: PeerIdentity,
+    token: Option<TokenId>,
+    /// When a row last carried the token.
+    token_named_at: Option<Instant>,
     /// A token with scope `read` never writes, whatever its account's role.
     scope: Scope,
     /// Whether the account may write in this team.
@@ -146,10 +152,12 @@ pub struct PeerState {
 
 impl PeerState {
     pub(super) fn new(join: JoinRequest) -> Self {
-        let JoinRequest { identity, scope, may_write, acks, sink, .. } = join;
+        let JoinRequest { identity, token, scope, may_write, acks, sink, .. } = join;
         let missing = VecDeque::new();
         Self {
             identity,
+            token,
+            token_named_at: None,
             scope,
             may_write,
             acks,
@@ -161,6 +169,14 @@ impl PeerState {
             held_step2: None,
             sink,
         }
+    }
+
+    /// Returns the connection's token if its next row must carry that: with a new Yjs client, and otherwise now and then.
+    pub fn token_to_name(&mut self, has_claims: bool) -> Option<TokenId> {
+        let is_due = has_claims || self.token_named_at.is_none_or(|at| at.elapsed() >= TOKEN_NAMING_PAUSE);
+        let token = self.token.filter(|_| is_due)?;
+        self.token_named_at = Some(Instant::now());
+        Some(token)
     }
 
     /// Returns whether the peer may write while the document is open.

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use futures::future::{join_all, join3};
+use futures::future::{join_all, join4};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
 use model::job_retry::retry_delay;
@@ -16,6 +16,7 @@ use super::{Result, Service};
 mod arrive;
 mod comment_time;
 mod conflicts;
+mod dates;
 mod gates;
 mod remind;
 mod review_requests;
@@ -31,6 +32,9 @@ const INDEX_POLL: std::time::Duration = std::time::Duration::from_secs(2);
 
 /// The pause between two rounds of indexing while more may be due, which leaves the database to others.
 const BACKLOG_PAUSE: std::time::Duration = std::time::Duration::from_millis(100);
+
+/// How often the dates of follow-ups and re-checks are looked through; each look reads all those that are near or have passed.
+const DATES_POLL: std::time::Duration = std::time::Duration::from_secs(30);
 
 /// How long finished jobs are kept, for troubleshooting.
 pub(super) const RETENTION: Duration = Duration::days(7);
@@ -85,7 +89,7 @@ impl Job {
 }
 
 impl Service {
-    /// Runs every queue, the search indexer and the numbering of events, until `stop`.
+    /// Runs every queue, the reminders, the search indexer and the numbering of events, until `stop`.
     pub async fn work(&self, stop: CancellationToken) {
         let stop = &stop;
         let queues = Job::QUEUES.map(|queue| async move {
@@ -116,11 +120,19 @@ impl Service {
                 pause = if done.is_ok_and(|done| done > 0) && !gives_way { BACKLOG_PAUSE } else { INDEX_POLL };
             }
         };
-        join3(join_all(queues), indexer, ranking).await;
+        let reminders = async {
+            while stop.run_until_cancelled(tokio::time::sleep(DATES_POLL)).await.is_some() {
+                if let Some(Err(error)) = stop.run_until_cancelled(Box::pin(self.send_due_reminders())).await {
+                    tracing::warn!(%error, "reminders are delayed");
+                }
+            }
+        };
+        join4(join_all(queues), indexer, ranking, reminders).await;
     }
 
-    /// Runs all jobs that are due, one queue after the other.
+    /// Sends the reminders that are due, and runs all due jobs, one queue after the other.
     pub async fn run_due_jobs(&self) -> Result<()> {
+        Box::pin(self.send_due_reminders()).await?;
         self.number_events().await?;
         for queue in Job::QUEUES {
             self.run_queue(queue).await?;

@@ -79,6 +79,11 @@ fn team_rows() -> Vec<Row> {
         post("/teams/{slug}/designs/2/risks/00000000-0000-0000-0000-000000000001/retire", Write, "invalid reason", |ids| {
             (ids.slug.clone(), json!({ "reason": "" }))
         }),
+        post("/teams/{slug}/designs/2/decisions/1/corrections", Write, "invalid words", |ids| {
+            (ids.slug.clone(), json!({ "earlier": "Kestrels", "words": "" }))
+        }),
+        post("/teams/{slug}/designs/2/confirmations", Write, "conflict base-moved", |ids| (ids.slug.clone(), json!({ "version": 9 }))),
+        post("/threads/{thread}/follow-up", Write, "conflict no-follow-up", |ids| (ids.thread.clone(), json!({}))),
         of_team("/teams/{slug}/designs/2/why", "shows items"),
         of_team("/teams/{slug}/designs/2/follow-ups", "shows items"),
         post("/teams/{slug}/gate", Read, "shows passes", |ids| (ids.slug.clone(), json!({ "texts": { "title": "Fix a typo" } }))),

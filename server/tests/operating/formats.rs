@@ -3,7 +3,7 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use model::decision::{Decision, Fate, LeadingDecision, Standing};
+use model::decision::{Decision, Decisions, Fate, LeadingDecision};
 use model::design::DesignSummary;
 use model::page::Page;
 use model::practice::{AnswerChoice, Checklist};
@@ -38,6 +38,20 @@ const ADD_DRAFTS: &str = "
     select gen_random_uuid(), proposals.id, proposals.created_by, threads.id, 'Only mine.', now()
     from threads join proposals on proposals.id = threads.proposal and proposals.state = 'in_review';
     do $$ begin update drafts set outcome = 'done'; exception when undefined_column then null; end $$";
+
+/// No kept database has an ended design, so an accepted one is built and withdrawn as every release wrote that, before any migration.
+const ADD_END: &str = r#"
+    with ended as (
+        update designs set state = 'withdrawn', review_by = null
+        where id = (select id from designs where state in ('accepted', 'implemented') order by created_at, id limit 1)
+        returning id, team, owner
+    )
+    insert into history (id, team, design, account, verb, detail, at)
+    select gen_random_uuid(), team, id, owner, 'became', step.detail::jsonb, now() + step.nth * interval '1 second'
+    from ended, (values
+        (1, '{"state": "implemented", "successor": null, "reason": ""}'),
+        (2, '{"state": "withdrawn", "successor": null, "reason": "Events were lost."}')
+    ) as step (nth, detail)"#;
 
 /// What the release stored, and every later one must serve.
 #[derive(Deserialize)]
@@ -106,7 +120,7 @@ async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
     let plain_url = url.split('?').next().expect("a URL");
     let psql =
         ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT, "-c", ADD_KINDS, "-c", ADD_DRAFTS];
-    succeed(Command::new("psql").current_dir(folder).args(psql)).await;
+    succeed(Command::new("psql").current_dir(folder).args(psql).args(["-c", ADD_END])).await;
     (url, facts)
 }
 
@@ -193,7 +207,7 @@ async fn assert_shows_decisions(url: &str, browser: &Browser) {
     .await
     .expect("decisions");
     db.close().await;
-    let mut threads = 0;
+    let (mut threads, mut ends) = (0, 0);
     for (team, number, version, beginnings) in decisions {
         let (number, version) = (number.to_string(), version.to_string());
         let design = [("team", team.as_str()), ("number", number.as_str()), ("version", version.as_str())];
@@ -201,16 +215,21 @@ async fn assert_shows_decisions(url: &str, browser: &Browser) {
         assert!(matches!(leading, Some(LeadingDecision::Accepted(_))), "{design:?}");
         let record: Decision = browser.rpc("designs/decision", &design).await.json();
         assert_adds_up(&browser.rpc("designs/standing", &design[..2]).await.json(), &record);
+        if record.standing.end.as_ref().is_some_and(|end| end.reason == "Events were lost." && end.by.is_some()) {
+            assert!(record.standing.is_built() && record.standing.line().starts_with("Withdrawn on "), "{:?}", record.standing);
+            ends += 1;
+        }
         for words in beginnings {
             assert!(record.exchanges.iter().any(|exchange| exchange.first.body.starts_with(&words)), "{design:?} lacks {words}");
             threads += 1;
         }
     }
     assert!(threads > 0, "no decision has a thread");
+    assert!(ends > 0, "the withdrawn design has lost its reason");
 }
 
 /// The first decision is on top, a later one is an amendment, and the risks and follow-ups of either are listed.
-fn assert_adds_up(standing: &Standing, record: &Decision) {
+fn assert_adds_up(standing: &Decisions, record: &Decision) {
     let amendment = standing.amendments.iter().find(|one| one.version == record.version).map(|one| (&one.summary, one.at));
     let shown = if record.version == 1 { standing.first.as_ref().map(|first| (&first.summary, first.at)) } else { amendment };
     assert_eq!(shown, Some((record.summary.as_ref().unwrap_or(&record.why), record.at)));

@@ -11,6 +11,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
+use crate::common::yjs::Client;
 use crate::common::{TestResponse, mcp};
 use crate::rest::fixture::{ApiClient, World};
 
@@ -162,4 +163,64 @@ async fn a_repeated_request_with_its_key_creates_nothing(db: PgPool) {
     assert_eq!((second.status, second.text), (201, first.text));
     assert_eq!(create("# Other\n").await.status, 422);
     assert_eq!(world.server.count_rows("designs").await, 1);
+}
+
+#[testkit::test]
+async fn an_agents_words_are_marked_by_rest_and_by_socket(db: PgPool) {
+    use tokio_tungstenite::tungstenite::client::IntoClientRequest;
+
+    let world = World::new(db).await;
+    let (design, id) = world.create_design(TEXT).await;
+    let (by_rest, by_socket) = (world.ada_with(Scope::Agent).await, world.ada_with(Scope::Agent).await);
+    let name = async |token: &str, name: &str| {
+        let rename = sqlx::query("update tokens set name = $2 where token_hash = sha256($1)").bind(token.as_bytes()).bind(name);
+        assert_eq!(rename.execute(&world.server.db).await.unwrap().rows_affected(), 1);
+    };
+    name(&by_rest.token, "script").await;
+    name(&by_socket.token, "co-writer").await;
+    let edits = json!({ "edits": [{ "old": "twice", "new": "three times" }] });
+    TestResponse::send(by_rest.request(Method::PATCH, &format!("/proposals/{id}/text")).json(&edits)).await.assert_ok();
+    let mut request = format!("{}/sync/{id}?acks=1", world.server.url.replace("http", "ws")).into_client_request().unwrap();
+    request.headers_mut().insert("authorization", format!("Bearer {}", by_socket.token).parse().unwrap());
+    let mut writer = Client::connect(request, yrs::Doc::with_client_id(77)).await;
+    for words in ["One. ", "Two. "] {
+        writer.insert(0, words).await;
+        writer.wait_saved().await;
+    }
+
+    let clients: Vec<i64> =
+        sqlx::query_scalar("select client from contributions order by first_seq").fetch_all(&world.server.db).await.unwrap();
+    let passage: Vec<Value> = clients[1..].iter().map(|client| json!({ "client": client, "units": 1 })).collect();
+    let browser = world.server.signed_in_browser(world.bo.person.account).await;
+    let asked = browser.request(Method::POST, "/rpc/timeline/who_wrote").json(&json!({ "proposal": id, "passage": passage }));
+    let authors: Vec<Value> = TestResponse::send(asked).await.json();
+    assert_eq!(authors.iter().map(|part| &part["who"]["via"]).collect::<Vec<_>>(), ["script", "co-writer"]);
+    let history: Value = world.reader.get(&format!("/teams/payments/designs/{design}/history")).await.json();
+    let edits = history["items"].as_array().unwrap().iter().filter(|item| item["what"] == "changed the text");
+    assert_eq!(edits.map(|item| &item["by"]["via"]).collect::<Vec<_>>(), ["co-writer", "script"]);
+}
+
+#[testkit::test]
+async fn an_agent_that_reads_a_withdrawn_design_learns_that_first(db: PgPool) {
+    let world = World::new(db).await;
+    let (design, id) = world.create_design(TEXT).await;
+    world.approve_and_merge(&id).await;
+    let amendment = world.propose(design).await;
+    let path = format!("/teams/payments/designs/{design}");
+    world.ada.post(&format!("{path}/state"), json!({ "state": "withdrawn", "reason": "Events were lost." })).await.assert_ok();
+
+    for rest in ["", "/standing", "/decisions/1"] {
+        let standing = world.reader.get(&format!("{path}{rest}")).await.json::<Value>()["standing"].take();
+        assert_eq!((&standing["label"], &standing["end"]["reason"]), (&json!("Withdrawn"), &json!("Events were lost.")), "{rest}");
+    }
+    assert_eq!(world.reader.get(&format!("/proposals/{amendment}")).await.json::<Value>()["paused"], true);
+    let call = async |tool, arguments| mcp::call(&world.server, &world.reader.token, tool, arguments).await.unwrap();
+    for (tool, arguments, start) in [
+        ("read", json!({ "name": "D-1" }), "D-1 “Ledger” is withdrawn"),
+        ("decision", json!({ "name": "D-1@v1" }), "D-1 no longer holds"),
+        ("find", json!({ "query": "payment" }), "- D-1 “Ledger” (withdrawn)\n  > no longer holds: Withdrawn on "),
+    ] {
+        let text = call(tool, arguments).await;
+        assert!(text.starts_with(start) && text.contains("Events were lost."), "{text}");
+    }
 }

@@ -62,6 +62,7 @@ async fn pagination_lists_each_design_once(db: PgPool) {
         names,
         HashSet::from([
             "number",
+            "standing",
             "title",
             "state",
             "owner",

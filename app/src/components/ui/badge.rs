@@ -1,8 +1,7 @@
 //! Badges: short coloured labels, mostly for states.
 
 use leptos::prelude::*;
-use model::design::DesignState;
-use model::status::Status;
+use model::standing::{self, Stage};
 
 /// The meaning of a colour. The text always conveys it too.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -42,24 +41,15 @@ pub fn Badge(
     view! { <span class=format!("badge {} {}", tone.class(), if dotted { "dotted" } else { "" })>{text}</span> }
 }
 
+/// Says where a design, a decision or a proposal stands.
 #[component]
-pub fn DesignBadge(state: DesignState) -> impl IntoView {
-    let tone = match state {
-        DesignState::Proposed => Tone::Accent,
-        DesignState::Accepted | DesignState::Implemented => Tone::Success,
-        DesignState::Superseded | DesignState::Withdrawn => Tone::Plain,
+pub fn StageBadge(stage: Stage) -> impl IntoView {
+    let tone = match stage.tone() {
+        standing::Tone::Plain => Tone::Plain,
+        standing::Tone::Waiting => Tone::Warning,
+        standing::Tone::Blocked => Tone::Danger,
+        standing::Tone::Ready => Tone::Accent,
+        standing::Tone::Holds => Tone::Success,
     };
-    view! { <Badge tone dotted=true text=state.label()/> }
-}
-
-#[component]
-pub fn StatusBadge(status: Status) -> impl IntoView {
-    let tone = match status {
-        Status::Draft | Status::Closed | Status::Rejected | Status::Deferred => Tone::Plain,
-        Status::InReview => Tone::Warning,
-        Status::ChangesRequested => Tone::Danger,
-        Status::Ready => Tone::Accent,
-        Status::Accepted => Tone::Success,
-    };
-    view! { <Badge tone dotted=true text=status.label()/> }
+    view! { <Badge tone dotted=true text=stage.label()/> }
 }

@@ -12,6 +12,7 @@ use leptos_meta::Title;
 use model::account::Person;
 use model::decision;
 use model::invisible::spell_out;
+use model::standing::Successor;
 
 use self::dissent::DissentSection;
 use self::practices::PracticesSection;
@@ -19,7 +20,7 @@ use self::text::{ArchitectureChanges, DecisionText, TextChanges};
 use self::threads::{open_threads, resolved_threads};
 use self::votes::VotesSection;
 use crate::backend;
-use crate::components::{DesignBadge, GatePanel, GuestList, PageResource, ResourceView, Timestamp, page_resource};
+use crate::components::{CorrectionDialog, GatePanel, GuestList, Notice, PageResource, ResourceView, StageBadge, Timestamp, page_resource};
 use crate::pages::frame::{DesignName, TeamCrumb};
 use crate::pages::library::lifecycle::{related_links, review_date};
 use crate::pages::links;
@@ -32,16 +33,17 @@ pub fn DecisionRoute() -> impl IntoView {
         move || (team.get(), number.get(), version.get()),
         |(team, number, version)| async move { Ok((team.clone(), backend::call(GetDecision { team, number, version }).await?)) },
     );
+    let changed = Callback::new(move |()| record.refetch());
     view! {
         <main class="page framed decision">
-            <ResourceView page=true from=record render=|(team, decision): (String, decision::Decision)| view! { <DecisionRecord team decision/> }.into_any()/>
+            <ResourceView page=true from=record render=move |(team, decision): (String, decision::Decision)| view! { <DecisionRecord team decision changed/> }.into_any()/>
         </main>
     }
     .into_any()
 }
 
 #[component]
-fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
+fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<()>) -> impl IntoView {
     let (number, proposal) = (decision.design_number, decision.proposal);
     let open = open_threads(&decision);
     let resolved = resolved_threads(&decision.settled, &decision.exchanges, links::proposal(&team, number, proposal, "read"));
@@ -66,7 +68,9 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
                     <span>"Full record"</span>
                 </nav>
             </div>
+            {decision.standing.notice_with_reason().map(|notice| view! { <Notice>{spell_out(&notice)}</Notice> })}
             {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
+            {corrections(&team, &decision, changed)}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
             {decision.current_summary.map(current_summary)}
@@ -83,6 +87,21 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         <DecisionText html=decision.text.html/>
     }
     .into_any()
+}
+
+/// Lists the earlier words of its summaries, and offers to correct the merge's own.
+fn corrections(team: &str, decision: &decision::Decision, changed: Callback<()>) -> AnyView {
+    let item = |decision::Correction { earlier, by, at, .. }: &decision::Correction| {
+        view! { <p class="small muted">"Corrected by " {by.signature()} ", " <Timestamp record=true at=*at/> ". It read: " {spell_out(earlier)}</p> }
+    };
+    let (number, version, open) = (decision.design_number, decision.version, RwSignal::new(false));
+    let form = decision.summary.clone().filter(|_| decision.can_correct).map(|earlier| {
+        view! {
+            <div class="acts"><button type="button" class="button compact" on:click=move |_| open.set(true)>"Correct the summary…"</button></div>
+            <CorrectionDialog open team=team.to_owned() number version earlier changed/>
+        }
+    });
+    view! { {decision.corrections.iter().map(item).collect_view()} {form} }.into_any()
 }
 
 fn current_summary(summary: decision::Summary) -> AnyView {
@@ -131,14 +150,14 @@ fn current_status(team: &str, decision: &decision::Decision) -> AnyView {
     let lifecycle = &decision.life;
     let newer = (newest > decision.version)
         .then(|| view! { <div><dt>"Latest amendment"</dt><dd><a href=links::decision(team, number, newest)>{format!("v{newest}")}</a></dd></div> });
-    let successor = lifecycle
-        .successor
-        .as_ref()
-        .map(|successor| view! { <div><dt>"Superseded by"</dt><dd>{related_links(team, std::slice::from_ref(successor))}</dd></div> });
+    let successor = decision.standing.end.as_ref().and_then(|end| end.successor.clone()).map(|Successor { number, name, title }| {
+        let name = format!("{name} {}", title.as_deref().map_or_else(|| "Restricted design".to_owned(), spell_out));
+        view! { <div><dt>"Superseded by"</dt><dd><a href=links::design(team, number)>{name}</a></dd></div> }
+    });
     let replaced = (!lifecycle.replaced.is_empty())
         .then(|| view! { <div><dt>"Supersedes"</dt><dd>{related_links(team, &lifecycle.replaced)}</dd></div> });
     view! {
-        <div><dt>"Current state"</dt><dd class="line"><DesignBadge state=decision.state/> {review_date(lifecycle)}</dd></div>
+        <div><dt>"Current state"</dt><dd class="line"><StageBadge stage=decision.standing.stage()/> {review_date(lifecycle)}</dd></div>
         {newer}
         {successor}
         {replaced}

@@ -161,8 +161,9 @@ operations! {
     /// Returns the references that came with a design from another team.
     GetCarriedNames { team: String, number: i32 } -> CarriedNames, rpc: "/rpc/designs/carried_names", typescript: true, continue_as: true;
 
-    /// Finds up to 10 designs by the start of their number or by words of their title, best match first.
-    FindDesigns { team: String, like: String } -> Vec<DesignCard>, rpc: "/rpc/designs/find", typescript: true, continue_as: true;
+    /// Finds up to 10 designs by the start of their number or by words of their title, best match first. `in_effect` finds only
+    /// accepted and implemented ones.
+    FindDesigns { team: String, like: String, #[serde(default)] in_effect: bool } -> Vec<DesignCard>, rpc: "/rpc/designs/find", typescript: true, continue_as: true;
 
     /// Lists the other designs whose accepted text or newest open proposal refers to this one: highest number first, 50 per page, without
     /// archived designs.

@@ -9,6 +9,7 @@ use time::OffsetDateTime;
 
 use crate::rest::Route::Get;
 use crate::rest::{Answer, ToSchema, all, enums};
+use crate::standing::brief::StandingItem;
 
 operations! {
     /// Ranks a team's designs and comments by the words in `filter.search`, 20 per page. Any word is enough, but a phrase in quotation
@@ -65,6 +66,7 @@ pub struct RelatedItem {
     number: i32,
     /// The design's title.
     title: String,
+    standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
     /// `rejected` or `deferred` if it was closed that way, otherwise null.
@@ -83,7 +85,18 @@ pub struct RelatedItem {
 }
 
 impl From<EarlierDecision> for RelatedItem {
-    fn from(EarlierDecision { number, title, state, closed_as, decision, today, at, link, score, .. }: EarlierDecision) -> Self {
-        Self { number, title, state: state.as_str(), closed_as: closed_as.map(ClosedAs::as_str), decision, today, decided: at, link, score }
+    fn from(EarlierDecision { number, title, state, closed_as, decision, today, at, link, score, standing, .. }: EarlierDecision) -> Self {
+        Self {
+            number,
+            title,
+            standing: standing.into(),
+            state: state.as_str(),
+            closed_as: closed_as.map(ClosedAs::as_str),
+            decision,
+            today,
+            decided: at,
+            link,
+            score,
+        }
     }
 }

@@ -152,6 +152,9 @@ operations! {
         #[serde(default)]
         #[schema(value_type = Vec<Uuid>)]
         retire: Vec<RiskId>,
+        /// The new version is built too, so the design is `implemented`. Otherwise it is `accepted`, also if it was `implemented` before.
+        #[serde(default)]
+        built: bool,
         /// The shared answers that the page has listed. Only these are published. Conflicts: `answers-changed`.
         #[serde(default)]
         #[schema(ignore, value_type = Option<Vec<Uuid>>)]
@@ -179,6 +182,8 @@ operations! {
         current_summary: String,
         #[serde(default)]
         retire: Vec<RiskId>,
+        #[serde(default)]
+        built: bool,
         #[serde(default)]
         answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
@@ -289,16 +294,16 @@ impl MergeProposal {
 impl MergeRevisionOnly {
     /// Like [`MergeProposal::new`].
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        let (summary, outcomes, risks, current_summary, retire, answers) = Default::default();
-        Self { proposal, revision, summary, outcomes, risks, current_summary, retire, answers }
+        let (summary, outcomes, risks, current_summary, retire, built, answers) = Default::default();
+        Self { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers }
     }
 }
 
 impl From<MergeRevisionOnly> for MergeProposal {
     fn from(
-        MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, answers }: MergeRevisionOnly,
+        MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers }: MergeRevisionOnly,
     ) -> Self {
-        Self { proposal, revision, summary, outcomes, risks, still_holds: false, current_summary, retire, answers }
+        Self { proposal, revision, summary, outcomes, risks, still_holds: false, current_summary, retire, built, answers }
     }
 }
 

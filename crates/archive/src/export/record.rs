@@ -3,9 +3,10 @@
 use std::fmt::Write as _;
 
 use model::account::Person;
-use model::decision::{OpenRisk, Retirement, Risk, Summary, Vote};
+use model::decision::{Correction, OpenRisk, Retirement, Risk, Summary, Vote};
 use model::file_path;
 use model::origin::Origin;
+use model::standing::Standing;
 use time::OffsetDateTime;
 
 use super::MARK;
@@ -17,7 +18,10 @@ pub struct Record<'a> {
     pub title: &'a str,
     /// The path of the design's file.
     pub path: &'a str,
+    pub standing: &'a Standing,
     pub summary: &'a str,
+    /// Of `summary` and `current_summary`.
+    pub corrections: &'a [Correction],
     /// What was said to hold after this amendment.
     pub current_summary: Option<&'a Summary>,
     pub authors: &'a [Person],
@@ -35,8 +39,7 @@ pub struct IndexLine {
     pub number: i32,
     pub title: String,
     pub path: String,
-    pub state: &'static str,
-    pub versions: i32,
+    pub standing: Standing,
 }
 
 pub fn decision_path(number: i32, version: i32) -> String {
@@ -48,6 +51,11 @@ pub fn decision(record: &Record<'_>) -> String {
         number, version, title, path, summary, authors, votes, risks, open, by, at, content_hash, pictures_hash, imported, ..
     } = record;
     let mut out = format!("{MARK}\n# Decision: {}\n\n", escape(title));
+    let amended =
+        (record.standing.version > *version).then(|| format!("Amended since. Version {} is the newest.", record.standing.version));
+    if let Some(notice) = record.standing.notice_with_reason().or(amended) {
+        let _ = write!(out, "> {}\n\n", escape(&notice));
+    }
     if !summary.is_empty() {
         let _ = write!(out, "{}\n\n", escape(summary));
     }
@@ -67,6 +75,10 @@ pub fn decision(record: &Record<'_>) -> String {
     if let Some(current) = record.current_summary {
         let credit = escape(&format!("{} on {}. No approval covers these words.", current.credit(), current.at.date()));
         let _ = write!(out, "\n## What holds after this amendment\n\n{}\n\n{credit}\n", escape(&current.words));
+    }
+    out.push_str(if record.corrections.is_empty() { "" } else { "\n## Corrections\n\n" });
+    for Correction { earlier, by, at, .. } in record.corrections {
+        let _ = writeln!(out, "- {}", escape(&format!("Corrected by {} on {}. It read: {earlier}", by.signature(), at.date())));
     }
     out.push_str(if risks.is_empty() { "" } else { "\n## Risks\n\n" });
     for Risk { words, retired, .. } in *risks {
@@ -92,9 +104,12 @@ pub fn decision(record: &Record<'_>) -> String {
 /// Returns the index, for a file whose links need `root` before them to start at the export's folder.
 pub fn index(lines: &[IndexLine], root: &str) -> String {
     let mut out = format!("{MARK}\n# Designs\n\n| Number | Title | State | Decisions |\n|---|---|---|---|\n");
-    for IndexLine { number, title, path, state, versions } in lines {
+    for IndexLine { number, title, path, standing } in lines {
+        let label = if standing.archived && standing.moved_to.is_none() { "Archived" } else { standing.stage().label() };
+        let is_told = standing.moved_to.is_some() || standing.end.as_ref().is_some_and(|end| end.when.is_some() || end.successor.is_some());
+        let state = standing.notice().filter(|_| is_told).map_or_else(|| label.to_owned(), |notice| escape(&notice));
         let decisions: Vec<String> =
-            (1..=*versions).map(|version| format!("[v{version}]({root}{})", decision_path(*number, version))).collect();
+            (1..=standing.version).map(|version| format!("[v{version}]({root}{})", decision_path(*number, version))).collect();
         let _ =
             writeln!(out, "| D-{number} | [{}]({root}{}) | {state} | {} |", escape(title), file_path::encode(path), decisions.join(", "));
     }

@@ -28,7 +28,7 @@ pub async fn list_merged(db: impl PgExecutor<'_>, design: DesignId, last: i32, l
     let rows = sqlx::query!(
         r#"
         select proposals.id as "id!", proposals.number as "number!", proposals.title as "title!", accounts.id as "by?", accounts.name as "by_name?",
-            coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names), '') as "reason!",
+            coalesce(decisions.corrected_summary, decisions.summary, without_authors(decisions.why, decisions.erased_names), '') as "reason!",
             versions.created_at as "created_at!", versions.number as "version!", versions.content_hash as "content_hash!"
         from versions
         join proposals on proposals.design = versions.design and proposals.merged_version = versions.number

@@ -1,14 +1,20 @@
 //! What a channel is told of an event, read when the message is sent.
 
 use model::ids::TeamId;
+use model::standing::Standing;
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use time::{Date, OffsetDateTime};
 
 pub struct News {
     /// The event's type.
     pub kind: String,
     pub design: i32,
-    pub proposal: i32,
+    /// Where the design stands, without a restricted successor.
+    pub standing: Json<Standing>,
+    /// The state that the event gave the design.
+    pub state: Option<String>,
+    pub proposal: Option<i32>,
     /// A change's own title, or else the design's.
     pub title: String,
     pub actor: Option<String>,
@@ -33,7 +39,8 @@ pub async fn find(db: impl PgExecutor<'_>, team: TeamId, position: i64, now: Off
     let query = sqlx::query_as!(
         News,
         r#"
-        select events.type as "kind!", designs.number as "design!", proposals.number as "proposal!",
+        select events.type as "kind!", designs.number as "design!", proposals.number as "proposal?",
+            standing(designs, null, $3) as "standing!: Json<Standing>", events.data ->> 'to' as "state?",
             case when proposals.base > 0 then proposals.title else designs.title end as "title!",
             actors.name as "actor?", revisions.number as "revision?", left(revisions.note, 4000) as "note?",
             array(
@@ -46,12 +53,12 @@ pub async fn find(db: impl PgExecutor<'_>, team: TeamId, position: i64, now: Off
                     and revisions.number = (select max(number) from revisions as newest where newest.proposal = proposals.id)
             ) as "awaited!",
             proposals.due as "due?", ($3::timestamptz at time zone usable_zone(teams.time_zone))::date as "today!",
-            decisions.version as "version?", decisions.summary as "summary?",
+            decisions.version as "version?", coalesce(decisions.corrected_summary, decisions.summary) as "summary?",
             proposals.closed_as as "closed_as?", proposals.close_reason as "close_reason?"
         from events
         join teams on teams.id = events.team
         join designs on designs.id = events.design and designs.team = events.team and not designs.restricted
-        join proposals on proposals.id = events.proposal
+        left join proposals on proposals.id = events.proposal
         left join accounts as actors on actors.id = events.actor
         left join revisions on revisions.proposal = proposals.id and revisions.number = (events.data ->> 'revision')::integer
         left join decisions on decisions.design = designs.id and decisions.version = proposals.merged_version and decisions.imported is null

@@ -2,10 +2,12 @@
 
 use model::design::Backlink;
 use model::ids::{AccountId, DesignId, TeamId};
+use model::standing::Standing;
 use sqlx::PgExecutor;
+use sqlx::types::Json;
+use time::OffsetDateTime;
 
 use crate::Writer;
-use crate::decode::parse_enum;
 
 /// Replaces the references from a design's accepted text and latest open proposal. Unchanged rows are not rewritten.
 pub async fn replace(db: &mut Writer, team: TeamId, design: DesignId, accepted: &[i32], proposed: &[i32]) -> sqlx::Result<()> {
@@ -48,6 +50,7 @@ pub async fn list(
     in_all_teams: bool,
     before: Option<(i32, &str)>,
     limit: i64,
+    at: OffsetDateTime,
 ) -> sqlx::Result<Vec<Backlink>> {
     let (number, slug) = before.unzip();
     let rows = sqlx::query!(
@@ -64,7 +67,8 @@ pub async fn list(
             join carried_names on target = copies.id
             join backlinks on backlinks.design = carried_names.design and key = 'd-' || backlinks.number
         )
-        select other.slug as "team?", designs.number as "number!", designs.title as "title!", designs.state as "state!",
+        select other.slug as "team?", designs.number as "number!", designs.title as "title!",
+            standing(designs, null, $8) as "standing!: Json<Standing>",
             bool_or(accepted) as "accepted!"
         from links
         join designs on designs.id = links.design
@@ -84,12 +88,17 @@ pub async fn list(
         number,
         slug,
         limit,
+        at,
     )
     .fetch_all(db)
     .await?;
-    rows.into_iter()
-        .map(|row| {
-            Ok(Backlink { team: row.team, number: row.number, title: row.title, state: parse_enum(&row.state)?, accepted: row.accepted })
-        })
-        .collect()
+    let backlinks = rows.into_iter().map(|row| Backlink {
+        team: row.team,
+        number: row.number,
+        title: row.title,
+        state: row.standing.state,
+        accepted: row.accepted,
+        standing: row.standing.0,
+    });
+    Ok(backlinks.collect())
 }

@@ -20,7 +20,10 @@ mod title;
 
 pub use browse::{Browse, OpenProposal, SortKey, list_matching, list_proposals_in};
 pub use cards::{find_existing_numbers, list_cards, search_cards};
-pub use lifecycle::{LockedDesign, RESTRICTED_TITLE, find_lifecycle, find_state, lock, update_moved, update_review_by, update_state};
+pub use lifecycle::{
+    LockedDesign, RESTRICTED_TITLE, find_lifecycle, find_standing, find_state, load_standings, lock, update_built, update_moved,
+    update_review_by, update_state,
+};
 pub use lines::{DesignLine, LineProposal, TeamFacts, find_team_facts, load_lines};
 pub use list::{DesignPosition, list_recent};
 pub use summaries::load_summaries;

@@ -1,9 +1,10 @@
 //! The history of designs. A row is written in the same transaction as its event, and never changes.
 
 use model::account::Person;
-use model::ids::{AccountId, DesignId, ProposalId, TeamId};
+use model::ids::{AccountId, DesignId, ProposalId, TeamId, TokenId};
+use platform::clock::fresh_id;
 use serde_json::Value;
-use sqlx::PgExecutor;
+use sqlx::{PgConnection, PgExecutor};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -57,6 +58,35 @@ pub async fn ends_with(db: impl PgExecutor<'_>, proposal: ProposalId, verb: &str
         account.0,
     );
     Ok(query.fetch_optional(db).await?.flatten().unwrap_or_default())
+}
+
+/// Says that a token changed a proposal's text through its socket, once for a run of such changes.
+pub(crate) async fn insert_edit_by(db: &mut PgConnection, proposal: ProposalId, token: TokenId, at: OffsetDateTime) -> sqlx::Result<()> {
+    // The setting also names the token in the feed. It is cleared again, because the transaction has other people's edits too.
+    sqlx::query!("select set_config('quorum.via', name, true) from tokens where id = $1", token.0).fetch_optional(&mut *db).await?;
+    let insert = sqlx::query!(
+        "
+        insert into history (id, team, design, proposal, account, verb, at)
+        select $1, tokens.team, proposals.design, proposals.id, tokens.account, 'edited', $4
+        from proposals, tokens
+        where proposals.id = $2 and tokens.id = $3 and (
+            select verb = 'edited' and account = tokens.account and via = tokens.name from history where proposal = $2 order by at desc, id desc limit 1
+        ) is not true
+        ",
+        fresh_id(),
+        proposal.0,
+        token.0,
+        at,
+    );
+    insert.execute(&mut *db).await?;
+    sqlx::query!("select set_config('quorum.via', '', true)").fetch_one(db).await.map(drop)
+}
+
+/// Returns whether a proposal has a row with this verb.
+pub async fn has_verb(db: impl PgExecutor<'_>, proposal: ProposalId, verb: &str) -> sqlx::Result<bool> {
+    sqlx::query_scalar!(r#"select exists (select from history where proposal = $1 and verb = $2) as "has!""#, proposal.0, verb)
+        .fetch_one(db)
+        .await
 }
 
 /// Returns the accounts whose tokens wrote in a proposal, each with the names of those tokens, and the sample people as whom

@@ -3,8 +3,10 @@
 use model::account::Person;
 use model::ids::{AccountId, ProposalId, ThreadId};
 use model::review::Verdict;
+use model::standing::Standing;
 use model::thread::{Kind, Outcome};
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -50,9 +52,16 @@ pub struct Subject {
     /// The version that it became.
     pub version: Option<i32>,
     pub is_author: bool,
+    /// Where its design stands, without a restricted successor.
+    pub standing: Json<Standing>,
 }
 
-pub async fn find_subject(db: impl PgExecutor<'_>, proposal: ProposalId, reader: AccountId) -> sqlx::Result<Option<Subject>> {
+pub async fn find_subject(
+    db: impl PgExecutor<'_>,
+    proposal: ProposalId,
+    reader: AccountId,
+    now: OffsetDateTime,
+) -> sqlx::Result<Option<Subject>> {
     let query = sqlx::query_as!(
         Subject,
         r#"
@@ -66,12 +75,14 @@ pub async fn find_subject(db: impl PgExecutor<'_>, proposal: ProposalId, reader:
             ) as first_title,
             (select max(number) from revisions where proposal = $1) as revision, merged_version as version,
             ($2 in (created_by, successor)) is true
-                or exists (select from contributions where document = $1 and account = $2) as "is_author!"
+                or exists (select from contributions where document = $1 and account = $2) as "is_author!",
+            (select standing(designs, null, $3) from designs where id = proposals.design) as "standing!: Json<Standing>"
         from proposals
         where id = $1
         "#,
         proposal.0,
         reader.0,
+        now,
     );
     query.fetch_optional(db).await
 }

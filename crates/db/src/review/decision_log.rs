@@ -4,6 +4,7 @@ use model::decision_log::{LogEntry, Week};
 use model::ids::{AccountId, ProposalId, TeamId};
 use model::origin::ImportFacts;
 use model::sentence::say_date;
+use model::standing::Standing;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
@@ -37,6 +38,7 @@ pub async fn list(
     team: Option<TeamId>,
     after: Option<(OffsetDateTime, Uuid)>,
     limit: i64,
+    now: OffsetDateTime,
 ) -> sqlx::Result<Vec<LogEntry>> {
     let (after_at, after_id) = after.unzip();
     let rows = sqlx::query!(
@@ -44,7 +46,7 @@ pub async fn list(
         select log.proposal as "id!", log.version as "version?", log.outcome as "outcome!", log.at as "at!",
             left(coalesce(log.summary, log.why), 4000) as "summary!", proposals.number as "proposal!", proposals.title as "change!",
             designs.number as "design!", designs.title as "title!", teams.slug as "slug!", teams.name as "team!",
-            accounts.id as "by?", accounts.name as "by_name?",
+            accounts.id as "by?", accounts.name as "by_name?", standing(designs, $1, $6) as "standing!: Json<Standing>",
             case when log.is_imported then import_facts(designs) end as "imported: Json<ImportFacts>"
         from decision_log as log
         join designs on designs.id = log.design and readable(designs, $1)
@@ -61,6 +63,7 @@ pub async fn list(
         after_at,
         after_id,
         limit,
+        now,
     )
     .fetch_all(db)
     .await?;
@@ -79,6 +82,7 @@ pub async fn list(
                 summary: row.summary,
                 by: person(row.by, row.by_name),
                 at: row.at,
+                standing: row.standing.0,
                 imported: row.imported.map(|Json(facts)| facts),
             })
         })

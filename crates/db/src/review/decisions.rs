@@ -1,4 +1,4 @@
-//! Accepted versions and their decisions, written by a merge and never updated.
+//! Accepted versions and their decisions, written by a merge. Nothing that a hash covers is ever updated.
 
 use model::account::Person;
 use model::decision::{DecisionSummary, OpenRisk, ResolvedThread, ThreadOutcome, Vote};
@@ -15,6 +15,7 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::person;
 
+mod corrections;
 mod exchanges;
 mod follow_ups;
 mod gate;
@@ -23,11 +24,12 @@ mod resolved_threads;
 mod retired_risks;
 mod summaries;
 
+pub use corrections::{correct_merge_summary, correct_summaries, find_merge_summary, list_corrections};
 pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
 pub use follow_ups::{
-    NewFollowUp, cancel_follow_ups, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
+    NewFollowUp, cancel_follow_ups, find_follow_up, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
 };
-pub use leading::{DecisionBrief, filter_resolved, find_refusal, find_state_reason, list_briefs, list_people};
+pub use leading::{DecisionBrief, filter_resolved, find_refusal, find_state_reason, list_approvers, list_briefs, list_people};
 pub use resolved_threads::save_resolved_threads;
 pub use retired_risks::{list_retirements, retire_risk};
 pub use summaries::{insert_summary, list_summaries};
@@ -216,7 +218,7 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
             decisions.authors as "authors: Json<Vec<Person>>", decisions.suggesters as "suggesters: Json<Vec<Person>>",
             decisions.votes as "votes: Json<Vec<Vote>>", decisions.gate as "gate: Json<Vec<gate::StoredRequirement>>",
             decisions.practices as "practices: Json<Vec<QuestionStatus>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
-            decisions.settled as "settled: Json<Vec<ResolvedThread>>", decisions.summary, decisions.awaited,
+            decisions.settled as "settled: Json<Vec<ResolvedThread>>", coalesce(decisions.corrected_summary, decisions.summary) as summary, decisions.awaited,
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
             proposals.number as proposal, accounts.id as "by?", accounts.name as "by_name?"
         from decisions

@@ -41,7 +41,7 @@ struct PointColumns {
     count: usize,
 }
 
-/// Loads those of the proposals that are open, not archived and readable for `viewer`, in no order.
+/// Loads those of the proposals that are open, not archived, not paused and readable for `viewer`, in no order.
 pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: AccountId, now: OffsetDateTime) -> sqlx::Result<Vec<StepRow>> {
     let ids: Vec<Uuid> = proposals.iter().map(|proposal| proposal.0).collect();
     let rows = sqlx::query_file!("src/review/next_steps.sql", &ids, viewer.0, now).fetch_all(db).await?;

@@ -86,6 +86,7 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflic
     ) as "points?: Json<Vec<PointColumns>>"
 from proposals
 join designs on designs.id = proposals.design and designs.archived_at is null and readable(designs, $2)
+    and designs.state not in ('superseded', 'withdrawn')
 join teams on teams.id = designs.team
 left join versions as base on base.design = proposals.design and base.number = proposals.base
 left join logs on logs.id = proposals.id

@@ -134,12 +134,13 @@ pub async fn list_by_clients(db: impl PgExecutor<'_>, document: ProposalId, clie
     let clients: Vec<i64> = clients.iter().map(|client| client.cast_signed()).collect();
     let rows = sqlx::query!(
         r#"
-        select contributions.client, contributions.first_seq, contributions.first_at, accounts.id as account, accounts.name,
+        select contributions.client, contributions.first_seq, contributions.first_at, contributions.via, accounts.id as account, accounts.name,
             exists (
                 select from checkpoints
                 where checkpoints.document = $1 and checkpoints.seq = contributions.first_seq - 1 and checkpoints.replaced
             ) as "put_back!",
-            threads.id is not null as "suggested!", suggesters.id as "suggester?", suggesters.name as "suggester_name?"
+            threads.id is not null as "suggested!", suggesters.id as "suggester?", suggesters.name as "suggester_name?",
+            threads.via as "suggester_via?"
         from contributions
         join accounts on accounts.id = contributions.account
         left join landed on landed.document = $1 and landed.seq = contributions.first_seq and landed.cause like 'suggestion %'
@@ -156,11 +157,11 @@ pub async fn list_by_clients(db: impl PgExecutor<'_>, document: ProposalId, clie
         .into_iter()
         .map(|row| ClientAuthor {
             client: row.client.cast_unsigned(),
-            author: person(Some(row.account), Some(row.name)),
+            author: person(Some(row.account), Some(row.name)).via(row.via),
             first_seq: row.first_seq,
             first_at: row.first_at,
             restored: row.put_back,
-            suggested_by: row.suggested.then(|| person(row.suggester, row.suggester_name)),
+            suggested_by: row.suggested.then(|| person(row.suggester, row.suggester_name).via(row.suggester_via)),
         })
         .collect())
 }

@@ -1,5 +1,6 @@
 //! The proposal that a use case works on, together with its design.
 
+use model::design::DesignState;
 use std::collections::HashMap;
 
 use model::account::Person;
@@ -106,7 +107,8 @@ pub async fn mark_in_review(db: &mut Writer, proposal: ProposalId) -> sqlx::Resu
 }
 
 /// Marks the proposal as merged into `version`, releases any hold and closes its document permanently.
-pub async fn mark_merged(db: &mut Writer, context: &ProposalContext, version: i32) -> sqlx::Result<()> {
+/// An implemented design keeps its built version, also if an import brought that state.
+pub async fn mark_merged(db: &mut Writer, context: &ProposalContext, version: i32, state: DesignState) -> sqlx::Result<()> {
     sqlx::query!(
         "update proposals set state = 'merged', merged_version = $2, held_by = null, held_at = null where id = $1",
         context.proposal.0,
@@ -115,8 +117,18 @@ pub async fn mark_merged(db: &mut Writer, context: &ProposalContext, version: i3
     .execute(&mut **db)
     .await?;
     sqlx::query!("update documents set state = 'closed' where id = $1", context.proposal.0).execute(&mut **db).await?;
-    sqlx::query!("update designs set version = $2, state = 'accepted' where id = $1", context.design.0, version).execute(&mut **db).await?;
-    Ok(())
+    let query = sqlx::query!(
+        "
+        update designs
+        set version = $2, state = $3, built_version = case when state = 'implemented' then version else built_version end,
+            built_at = case when state <> 'implemented' or built_version = version then built_at end
+        where id = $1
+        ",
+        context.design.0,
+        version,
+        state.as_str(),
+    );
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Returns those of `accounts` that can read a proposal and may at least comment.

@@ -7,6 +7,7 @@ use super::lifecycle::Lifecycle;
 use super::owner::Owner;
 use super::policy::EffectivePolicy;
 use super::search::SearchHit;
+use super::standing::{Stage, Standing};
 use crate::account::Person;
 use crate::ids::DesignId;
 use crate::practice::{ChecklistSummary, DesignKind};
@@ -15,11 +16,12 @@ use crate::review::Verdict;
 use crate::role::Role;
 
 /// A design's lifecycle state.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum DesignState {
     /// No accepted text yet.
+    #[default]
     Proposed,
     /// Has an accepted text.
     Accepted,
@@ -32,17 +34,6 @@ pub enum DesignState {
 }
 
 impl DesignState {
-    /// Returns the label shown to users.
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::Proposed => "Draft",
-            Self::Accepted => "Accepted",
-            Self::Implemented => "Implemented",
-            Self::Superseded => "Superseded",
-            Self::Withdrawn => "Withdrawn",
-        }
-    }
-
     /// Every state, in lifecycle order.
     pub const ALL: [Self; 5] = [Self::Proposed, Self::Accepted, Self::Implemented, Self::Superseded, Self::Withdrawn];
 
@@ -118,6 +109,12 @@ pub struct DesignSummary {
     /// In search results, the places that have the words: its title or else its text, a decision, and a thread.
     #[serde(default)]
     pub hits: Vec<SearchHit>,
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(skip))]
+    pub standing: Standing,
+    /// The stage of `standing`, with what its review has come to.
+    #[serde(default)]
+    pub stage: Stage,
 }
 
 /// The filter of a team's list of designs. All of it is stored in the URL.
@@ -158,6 +155,8 @@ pub struct DesignPage {
     pub title: String,
     pub state: DesignState,
     pub life: Lifecycle,
+    #[serde(default)]
+    pub standing: Standing,
     /// The person who created it, or took it over.
     pub owner: Person,
     /// The members who have asked to read it, if it is restricted and the caller can let them.
@@ -253,6 +252,11 @@ pub struct DesignCard {
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
     #[serde(default)]
     pub awaited: bool,
+    #[serde(default)]
+    pub stage: Stage,
+    /// [`Standing::line`] as plain text. Empty for a restricted design.
+    #[serde(default)]
+    pub line: String,
 }
 
 /// A design whose text refers to another design.
@@ -267,6 +271,8 @@ pub struct Backlink {
     pub state: DesignState,
     /// Whether the reference is in its accepted text. Otherwise it is only in its newest open proposal.
     pub accepted: bool,
+    #[serde(default)]
+    pub standing: Standing,
 }
 
 /// A newly created design and its first proposal.

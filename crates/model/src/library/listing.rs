@@ -5,6 +5,7 @@ use time::OffsetDateTime;
 
 use super::design::{DesignFilter, DesignState};
 use super::search::Correction;
+use super::standing::Stage;
 use crate::account::Person;
 use crate::page::Page;
 use crate::status::Status;
@@ -149,6 +150,9 @@ pub struct ListedRow {
     /// What follows the line, and is not cut with it.
     pub notes: Vec<RowNote>,
     /// `None` for a comment.
+    #[serde(default)]
+    pub stage: Option<Stage>,
+    /// The same for pages of earlier releases.
     pub status: Option<RowStatus>,
     pub when: When,
 }

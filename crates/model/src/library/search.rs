@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::design::{DesignState, DesignSummary};
+use super::standing::Standing;
 use crate::account::Person;
 use crate::proposal::ClosedAs;
 
@@ -153,4 +154,9 @@ pub struct EarlierDecision {
     /// The words that the design leads with, if it was amended.
     #[serde(default)]
     pub today: Option<String>,
+    #[serde(default)]
+    pub standing: Standing,
+    /// [`Standing::line`] as plain text. Where nobody wrote any words, the start of the text stands for them.
+    #[serde(default)]
+    pub line: String,
 }

@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use crate::account::Person;
 use crate::ids::{ConnectionId, ProposalId};
 use crate::integration::ConnectionKind;
+use crate::standing::Stage;
 use crate::status::Status;
 
 /// How many rows of each kind Home starts with.
@@ -120,6 +121,9 @@ pub struct HomeRow {
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
     #[serde(default)]
     pub awaited: bool,
+    /// What its badge says. A merged proposal has its design's stage.
+    #[serde(default)]
+    pub stage: Stage,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

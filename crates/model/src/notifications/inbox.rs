@@ -30,7 +30,8 @@
 //! | a change to an accepted design is first sent, or merged | the design's owner, if they take no part in it | |
 //! | the time for comments passes | the authors | |
 //! | a merge | those who get a follow-up, and those whose comments were not sent yet | everyone |
-//! | it is closed, or its design is archived | everyone again, once that is undone | everyone |
+//! | a follow-up's or a re-check's date approaches or passes | its person; the design's owner, or else the admins | |
+//! | it is closed, or its design is archived or ended | everyone again, once that is undone | everyone |
 //!
 //! No one is e-mailed about their own actions. Users can mark an entry as done and restore it. Watchers see the proposal's latest event,
 //! which does not make it their turn. Nor does a decision, of which its authors get a message.
@@ -75,7 +76,7 @@ pub enum InboxReason {
     DesignChanged,
     /// Someone reminded them of a proposal in which the next step is theirs.
     Nudged,
-    /// A merge gave them a follow-up.
+    /// They got a follow-up, or its date is near or has passed.
     FollowUp,
     /// The time for comments on their proposal has passed.
     CommentTime,
@@ -83,10 +84,12 @@ pub enum InboxReason {
     AccessAsked,
     /// They asked for access to a restricted design, and got it.
     AccessGiven,
+    /// The re-check date of a design that they own is near, or has passed.
+    Recheck,
 }
 
 impl InboxReason {
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 16] = [
         Self::ReviewRequested,
         Self::Reply,
         Self::Verdict,
@@ -102,6 +105,7 @@ impl InboxReason {
         Self::CommentTime,
         Self::AccessAsked,
         Self::AccessGiven,
+        Self::Recheck,
     ];
 
     /// Returns the value used in the database.
@@ -122,6 +126,7 @@ impl InboxReason {
             Self::CommentTime => "comment_time",
             Self::AccessAsked => "access_asked",
             Self::AccessGiven => "access_given",
+            Self::Recheck => "recheck",
         }
     }
 
@@ -136,7 +141,9 @@ impl InboxReason {
             | Self::DesignChanged
             | Self::CommentTime
             | Self::Nudged => "review",
-            Self::Reply | Self::Mentioned | Self::ReaderJoined | Self::FollowUp | Self::AccessAsked | Self::AccessGiven => "read",
+            Self::Reply | Self::Mentioned | Self::ReaderJoined | Self::FollowUp | Self::AccessAsked | Self::AccessGiven | Self::Recheck => {
+                "read"
+            }
             Self::Conflict => "write",
         }
     }
@@ -174,11 +181,11 @@ pub enum WatchEvent {
     Reopened,
 }
 
-/// Why a reviewer is being reminded.
+/// Why somebody is being reminded of a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reminder {
-    /// The review is due tomorrow.
+    /// A review or a follow-up is due tomorrow, or a re-check in a week.
     Soon,
     /// The due date has passed.
     Passed,
@@ -244,7 +251,7 @@ pub struct InboxDetail {
     /// The mentioned group, if the user was mentioned through a group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
-    /// The review's due date, as `2027-01-31`.
+    /// The due date, as `2027-01-31`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub due: Option<String>,
     /// A short summary of the revision's architecture changes.
@@ -295,6 +302,9 @@ pub struct InboxDetail {
     /// Set in the entry that tells an author of a decision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decided: Option<Decided>,
+    /// Whether the entry tells an approver that the design was built. No message is sent for that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub built: bool,
     /// Whether an admin has dismissed the user's review. `quote` has the reason.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub dismissed: bool,

@@ -1,13 +1,15 @@
 //! Decisions: the permanent records of merges.
 
+mod correction;
+mod decisions;
 mod leading;
 mod outcome;
-mod standing;
 
+pub use correction::{Correction, corrections_of};
+pub use decisions::{Amendment, Decisions, FirstDecision, Lead, Retirement, Risk, Summary};
 pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
 pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
-pub use standing::{Amendment, FirstDecision, Lead, Retirement, Risk, Standing, Summary};
 use time::OffsetDateTime;
 
 use super::gate::Gate;
@@ -17,6 +19,7 @@ use crate::design::DesignState;
 use crate::ids::ThreadId;
 use crate::lifecycle::Lifecycle;
 use crate::review::{ReviewStatus, Verdict};
+use crate::standing::Standing;
 use crate::suggestion::{AnchoredEdit, SuggestionState};
 use crate::thread::Kind;
 
@@ -46,7 +49,7 @@ pub struct Decision {
     pub title: String,
     /// The proposal's reason for the change.
     pub why: String,
-    /// What was decided and why, if the merge said so.
+    /// What was decided and why, if the merge said so. It has its corrections.
     #[serde(default)]
     pub summary: Option<String>,
     /// What was said to hold after this amendment.
@@ -80,6 +83,15 @@ pub struct Decision {
     /// The design's current state.
     pub state: DesignState,
     pub life: Lifecycle,
+    /// Where the design stands today.
+    #[serde(default)]
+    pub standing: Standing,
+    /// Those that have led to `summary` and `current_summary`, newest first.
+    #[serde(default)]
+    pub corrections: Vec<Correction>,
+    /// Whether the caller may correct those words.
+    #[serde(default)]
+    pub can_correct: bool,
     /// The design's newest version.
     pub newest: i32,
     /// Every vote on every revision.

@@ -8,6 +8,7 @@ use crate::design::DesignState;
 use crate::ids::ProposalId;
 use crate::origin::ImportFacts;
 use crate::page::Page;
+use crate::standing::{Stage, Standing};
 
 /// What was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,6 +59,9 @@ pub struct LogEntry {
     /// Set if an import wrote the decision. `summary` and `by` then describe the import.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub imported: Option<ImportFacts>,
+    /// Where its design stands today.
+    #[serde(default)]
+    pub standing: Standing,
 }
 
 /// The statuses by which the list of decisions is filtered.
@@ -109,8 +113,11 @@ pub struct DecisionRow {
     /// How many of the risks that it accepted still stand.
     pub risks: u32,
     pub outcome: Outcome,
-    /// What has become of an accepted design.
+    /// What has become of an accepted design, for pages of earlier releases.
     pub state: DesignState,
+    /// What has become of the decision.
+    #[serde(default)]
+    pub stage: Stage,
     /// `None` if it was decided before an import.
     #[serde(with = "time::serde::rfc3339::option")]
     pub at: Option<OffsetDateTime>,

@@ -7,14 +7,16 @@ pub fn say_date(date: Date) -> String {
     format!("{} {} {}", date.day(), date.month(), date.year())
 }
 
-/// Like [`say_date`], for a stored date such as `2026-12-29`. Anything else is returned as it is.
+/// Reads a stored date such as `2026-12-29`.
+pub fn parse_stored_date(stored: &str) -> Option<Date> {
+    let (year, rest) = stored.split_once('-')?;
+    let (month, day) = rest.split_once('-')?;
+    Date::from_calendar_date(year.parse().ok()?, Month::try_from(month.parse::<u8>().ok()?).ok()?, day.parse().ok()?).ok()
+}
+
+/// Like [`say_date`], for a stored date. Anything else is returned as it is.
 pub fn say_stored_date(stored: &str) -> String {
-    let parse = || {
-        let (year, rest) = stored.split_once('-')?;
-        let (month, day) = rest.split_once('-')?;
-        Date::from_calendar_date(year.parse().ok()?, Month::try_from(month.parse::<u8>().ok()?).ok()?, day.parse().ok()?).ok()
-    };
-    parse().map_or_else(|| stored.to_owned(), say_date)
+    parse_stored_date(stored).map_or_else(|| stored.to_owned(), say_date)
 }
 
 /// Returns the shortest name that is clear today: "tomorrow", "Tuesday", "31 January".

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use db::checkpoints::ReplacedText;
 use db::conflicts::MergeRecord;
 use db::log::Batch;
-use model::ids::{AccountId, ProposalId};
+use model::ids::{AccountId, ProposalId, TokenId};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
@@ -26,6 +26,8 @@ pub struct PendingRow {
     pub base: Option<i32>,
     /// The Yjs clients that the author claims with this row.
     pub claims: Vec<u64>,
+    /// The token whose socket sent the row, if the history and the claims are to name that.
+    pub token: Option<TokenId>,
     /// The previous text, if it must be saved as a checkpoint.
     pub replaced_text: Option<Box<ReplacedText>>,
     /// The row's Yjs clients, if a browser sent it back after a restore. Then `account` is only its sender, and claims nothing.
@@ -46,6 +48,7 @@ impl PendingRow {
             cause: None,
             base: None,
             claims: Vec::new(),
+            token: None,
             replaced_text: None,
             returned: None,
             merge: None,
@@ -71,6 +74,7 @@ impl CommitRequest {
                 && row.cause.is_none()
                 && row.base.is_none()
                 && row.claims.is_empty()
+                && row.token.is_none()
                 && row.replaced_text.is_none()
                 && row.returned.is_none()
         };
@@ -153,6 +157,9 @@ pub fn push_rows(batch: &mut Batch, document: ProposalId, rows: &[PendingRow]) {
         let Some(account) = row.account else { continue };
         for client in &row.claims {
             batch.push_claim(document, *client, account);
+        }
+        if let Some(token) = row.token {
+            batch.push_token(document, token, row.claims.len());
         }
     }
 }

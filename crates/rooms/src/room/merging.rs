@@ -78,7 +78,7 @@ impl Room {
         };
         let Some(account) = self.peers.get(&peer).map(|connection| connection.identity.account) else { return Ok(()) };
         let Ok(bytes) = self.document.admit(&update, &edit, false)? else { return Ok(()) };
-        let row = self.peer_row(account, bytes, &edit, is_returned);
+        let row = self.peer_row((peer, account), bytes, &edit, is_returned);
         self.push(QueueEntry { row: Some(row), author: Some((peer, None)), ..QueueEntry::default() });
         let repaired = scan(&repair, |client| self.document.clock(client)).map_err(|_| Damaged)?;
         self.document.apply(&repair, &repaired)?;

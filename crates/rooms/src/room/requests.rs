@@ -153,7 +153,19 @@ impl Room {
         let by_server = edit.account.is_none();
         let (bytes, account, cause) = (update.into(), edit.account, edit.cause);
         let base = merge.as_ref().and_then(|merge| merge.arrival.as_ref()).map(|arrival| arrival.version);
-        Ok(Ok(Some(PendingRow { bytes, account, by_server, cause, base, claims, replaced_text, returned: None, merge, riders: None })))
+        Ok(Ok(Some(PendingRow {
+            bytes,
+            account,
+            by_server,
+            cause,
+            base,
+            claims,
+            token: None,
+            replaced_text,
+            returned: None,
+            merge,
+            riders: None,
+        })))
     }
 
     /// Captures the current text. It can include uncommitted edits, because the checkpoint is only committed if they are.

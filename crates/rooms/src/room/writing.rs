@@ -112,7 +112,7 @@ impl Room {
             self.close(peer, CloseReason::MALFORMED);
             return Ok(());
         };
-        let row = (bytes != wire::EMPTY_UPDATE).then(|| self.peer_row(account, bytes, scan, is_returned));
+        let row = (bytes != wire::EMPTY_UPDATE).then(|| self.peer_row((peer, account), bytes, scan, is_returned));
         self.push_from_peer(peer, frame, row, is_step2);
         if scan.has_forbidden_chars
             && let Some(edit) = self.document.clean()?
@@ -123,11 +123,19 @@ impl Room {
     }
 
     /// Returns the row for a peer's edit, and records its clients.
-    pub(super) fn peer_row(&mut self, account: AccountId, bytes: Bytes, scan: &UpdateScan<'_>, is_returned: bool) -> PendingRow {
+    pub(super) fn peer_row(
+        &mut self,
+        (peer, account): (u64, AccountId),
+        bytes: Bytes,
+        scan: &UpdateScan<'_>,
+        is_returned: bool,
+    ) -> PendingRow {
+        let claims = if is_returned { Vec::new() } else { self.claim_clients(account, scan) };
         PendingRow {
             account: Some(account),
             by_server: false,
-            claims: if is_returned { Vec::new() } else { self.claim_clients(account, scan) },
+            token: self.peers.get_mut(&peer).filter(|_| !is_returned).and_then(|connection| connection.token_to_name(!claims.is_empty())),
+            claims,
             returned: is_returned.then(|| self.return_clients(scan)),
             ..PendingRow::by_server(bytes)
         }

@@ -20,6 +20,7 @@ use crate::{Error, Handle, Result, Service};
 
 mod accepted;
 mod archive;
+mod built;
 pub(crate) mod clearance;
 mod create;
 mod delete;
@@ -31,12 +32,14 @@ mod owner;
 mod owners;
 mod propose;
 mod proposed_changes;
+mod recheck;
 mod references;
 mod rename;
 mod seed;
 pub(crate) mod title;
 
 pub(crate) use archive::set_archived;
+pub(crate) use built::describes_what_was_built;
 pub(crate) use create::FIRST_SEQ;
 pub use create::{DesignImport, DesignRequest};
 pub(crate) use propose::{Fork, InitialChanges, OpenedProposal, ProposalDraft};
@@ -60,6 +63,7 @@ impl Handle<GetDesign> for Service {
             title: row.title,
             state: row.state,
             life,
+            standing: self.find_standing(caller.account, id).await?,
             owner: row.owner,
             asking: if grant.role.may(Permission::Write) { db::access_requests::list(&self.db, id).await? } else { Vec::new() },
             version: row.version,

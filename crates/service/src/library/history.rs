@@ -13,6 +13,7 @@ use crate::{Handle, Result, Service};
 
 mod event;
 mod restore_point;
+mod sentence;
 
 pub use event::Event;
 pub(crate) use event::Subject;
@@ -37,9 +38,10 @@ fn entry(design_path: &str, row: HistoryRow) -> HistoryEntry {
     let event = Event::from_row(&row.verb, &row.detail);
     let tab = |tab: &str| row.proposal.map(|number| format!("{design_path}/proposals/{number}/{tab}"));
     let link = match event {
-        Event::Merged { version, .. } | Event::RiskRetired { version, .. } | Event::Summarised { version, .. } => {
-            Some(format!("{design_path}/decisions/{version}"))
-        }
+        Event::Merged { version, .. }
+        | Event::RiskRetired { version, .. }
+        | Event::Summarised { version, .. }
+        | Event::SummaryCorrected { version, .. } => Some(format!("{design_path}/decisions/{version}")),
         _ => tab("read"),
     };
     // A command has no account.

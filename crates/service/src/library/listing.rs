@@ -59,8 +59,10 @@ impl Service {
         let (listed, total) = db::designs::list_matching(&self.db, browse, after.as_ref(), Some(PAGE_SIZE + 1)).await?;
         let (listed, next) = keyset::page(listed, PAGE_SIZE, |(_, key)| keyset::design_cursor(key));
         let ids: Vec<Uuid> = listed.iter().map(|(id, _)| *id).collect();
-        let (designs, lines) =
-            tokio::join!(db::designs::load_summaries(&self.db, &ids, browse.at), db::designs::load_lines(&self.db, &ids, browse.viewer));
+        let (designs, lines) = tokio::join!(
+            db::designs::load_summaries(&self.db, &ids, browse.viewer, browse.at),
+            db::designs::load_lines(&self.db, &ids, browse.viewer)
+        );
         let (designs, lines) = (designs?, lines?);
         let in_review = lines.iter().flat_map(|line| &line.proposals.0).filter(|open| open.state == ProposalState::InReview);
         let in_review: Vec<ProposalId> = in_review.map(|open| open.id).collect();

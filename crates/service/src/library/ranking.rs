@@ -46,6 +46,7 @@ mod related;
 mod row;
 mod score;
 mod shelf;
+mod successors;
 mod tokens;
 
 /// Each row's whole text is read for its passage, so a page is shorter than a list's.
@@ -166,7 +167,7 @@ impl Service {
         let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design, order };
         let readings = self.confirm_phrases(&mut ranking, end).await?;
         let rows = ranking.rows();
-        let items = self.load_rows(&ranking, &rows[start.min(rows.len())..end.min(rows.len())], readings).await?;
+        let items = self.load_rows(caller.account, &ranking, &rows[start.min(rows.len())..end.min(rows.len())], readings).await?;
         let (teams, next) = (ranking.totals(&rows), (end < rows.len().min(MAX_RESULTS)).then(|| end.to_string()));
         Ok(SearchResults { items, total: teams.iter().map(|team| team.total).sum(), teams, corrections, next })
     }

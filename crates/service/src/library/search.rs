@@ -42,7 +42,7 @@ impl Service {
         }
 
         let designs: Vec<Uuid> = found.iter().map(|found| found.design).collect();
-        let mut items = db::designs::load_summaries(&self.db, &designs, at).await?;
+        let mut items = db::designs::load_summaries(&self.db, &designs, caller.account, at).await?;
         let places = db::search::list_places(&self.db, &query, &designs).await?;
         for item in &mut items {
             let own = places.iter().filter(|place| place.design == item.id);

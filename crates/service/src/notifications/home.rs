@@ -1,7 +1,7 @@
 //! Home: chooses somebody's proposals and sorts them into sections.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use api::home::{GetHome, SetTurnDone};
 use async_trait::async_trait;
@@ -81,7 +81,7 @@ impl Service {
         let now = self.clock.now();
         let (rows, progress) =
             tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.progress(proposals, caller.account));
-        let (rows, mut progress) = (rows?, progress?);
+        let (rows, mut progress) = (once_for_an_ended_design(rows?), progress?);
         let positions: Vec<InboxPosition> = rows.iter().filter_map(|row| Some(InboxPosition { id: row.turn?, at: row.turn_at? })).collect();
         let mut entries: HashMap<Uuid, _> =
             db::inbox::load_entries(&self.db, &positions).await?.into_iter().map(|entry| (entry.id.0, entry)).collect();
@@ -94,6 +94,14 @@ impl Service {
         };
         Ok(rows.into_iter().filter_map(describe).collect())
     }
+}
+
+/// All rows of an ended design would say the same, so only that of its newest merge stays, and those with a turn.
+fn once_for_an_ended_design(mut rows: Vec<db::home::ProposalRow>) -> Vec<db::home::ProposalRow> {
+    rows.sort_by_key(|row| Reverse(row.version));
+    let mut seen = HashSet::new();
+    rows.retain(|row| row.standing.end.is_none() || seen.insert((row.team, row.design)) || row.turn.is_some());
+    rows
 }
 
 #[async_trait]

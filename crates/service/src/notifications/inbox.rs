@@ -140,12 +140,14 @@ pub(super) fn entry_link(entry: &InboxRow) -> String {
     let design = format!("/teams/{}/designs/{}", entry.slug, entry.design);
     let proposal = proposal_address(&design, entry.proposal);
     let page = match entry.detail.within {
+        // The design's page leads with its end.
+        Some(MentionContext::State) if entry.reason == InboxReason::DesignChanged => design.clone(),
         Some(MentionContext::State) => format!("{design}/history"),
         None if entry.detail.answers.is_none() => format!("{proposal}/{}", entry.reason.tab()),
         _ => format!("{proposal}/review"),
     };
     match (entry.reason, entry.thread) {
-        (InboxReason::FollowUp, _) => format!("{design}#decision"),
+        (InboxReason::FollowUp | InboxReason::Recheck, _) => format!("{design}#decision"),
         (InboxReason::AccessAsked | InboxReason::AccessGiven, _) => design,
         _ if entry.detail.look && entry.detail.within == Some(MentionContext::State) => design,
         _ if entry.detail.look => format!("{design}/proposals/{}", entry.proposal),

@@ -81,7 +81,7 @@ impl Service {
 
     async fn load_news(&self, account: AccountId, group: Group, unsent: &[UnsentEntry], facts: Option<StepFacts>) -> Result<Option<News>> {
         let Group { proposal, rows } = group;
-        let Some(subject) = db::quotes::find_subject(&self.db, proposal, account).await? else { return Ok(None) };
+        let Some(subject) = db::quotes::find_subject(&self.db, proposal, account, self.clock.now()).await? else { return Ok(None) };
         let own = unsent.iter().filter(|entry| rows.iter().any(|row| row.id.0 == entry.position.id));
         let (entries, since) = own.map(|entry| (entry.position.id, entry.since)).unzip();
         let untold = Untold { entries, since };

@@ -27,7 +27,9 @@ const MAX_SUMMARY_CHARS: usize = 500;
 impl Handle<GetDecisionLog> for Service {
     async fn handle(&self, caller: &Caller, GetDecisionLog { after }: GetDecisionLog) -> Result<Page<LogEntry>> {
         let after = after.as_deref().map(keyset::parse_time).transpose()?;
-        let rows = db::decision_log::list(&self.db, caller.account, caller.token.map(|token| token.team), after, PAGE_SIZE + 1).await?;
+        let rows =
+            db::decision_log::list(&self.db, caller.account, caller.token.map(|token| token.team), after, PAGE_SIZE + 1, self.clock.now())
+                .await?;
         let (mut items, next) = keyset::page(rows, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.id.0));
         for entry in &mut items {
             entry.summary = truncate_quote(&render::strip_markup(&entry.summary), MAX_SUMMARY_CHARS);

@@ -4,10 +4,10 @@ use api::designs::{GetDecision, ListDecisions};
 use async_trait::async_trait;
 use db::decode::former_member;
 use model::account::{Caller, Person};
-use model::decision::{Decision, DecisionSummary, Exchange};
+use model::decision::{Correction, Decision, DecisionSummary, Exchange, Summary, corrections_of};
 use model::erasure::mask;
 use model::gate::Gate;
-use model::ids::{AccountId, ThreadId};
+use model::ids::{AccountId, DesignId, ThreadId};
 use model::page::Page;
 use model::review::ReviewStatus;
 use model::role::Permission;
@@ -22,6 +22,8 @@ use crate::library::references::references_in;
 use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
+mod correct;
+pub(crate) mod follow_ups;
 mod leading;
 pub(super) mod risks;
 mod standing;
@@ -65,18 +67,19 @@ impl Handle<GetDecision> for Service {
             None => None,
         };
         let practices = with_evidence_links(row.practices, &row.text).await?;
-        let not_found = || Error::not_found("design");
-        let current = db::designs::find(&self.db, design).await?.ok_or_else(not_found)?;
-        let lifecycle = db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(not_found)?;
+        let (standing, not_found) = (self.find_standing(caller.account, design).await?, || Error::not_found("design"));
         let proposal = db::proposals::find_by_number(&self.db, design, row.proposal).await?.ok_or_else(not_found)?;
+        let current_summary = self.find_summary(design, version).await?;
         Ok(Decision {
+            corrections: self.list_corrections((design, version), row.summary.as_deref(), current_summary.as_ref()).await?,
+            can_correct: grant.role.may(Permission::Write) && !standing.archived,
             shares: self.load_shares(grant, proposal).await?,
             design_number: number,
             version,
             title: row.title,
             why: row.why,
             summary: row.summary,
-            current_summary: self.find_summary(design, version).await?,
+            current_summary,
             proposal: row.proposal,
             revision: row.revision,
             content_hash: data_encoding::HEXLOWER.encode(&row.content_hash),
@@ -88,9 +91,10 @@ impl Handle<GetDecision> for Service {
             text: self.texts.render(row.text, None, Audience::Readers, targets).await?,
             changes,
             architecture,
-            state: current.state,
-            life: lifecycle,
-            newest: current.version,
+            state: standing.state,
+            life: db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(not_found)?,
+            newest: standing.version,
+            standing,
             votes: row.votes,
             gate: Gate { requirements: row.gate },
             practices,
@@ -108,6 +112,19 @@ impl Handle<GetDecision> for Service {
 }
 
 impl Service {
+    /// Lists the corrections that have led to a merge's summary and to what was said to hold after it, newest first.
+    pub(crate) async fn list_corrections(
+        &self,
+        (design, version): (DesignId, i32),
+        summary: Option<&str>,
+        current: Option<&Summary>,
+    ) -> sqlx::Result<Vec<Correction>> {
+        let all = db::decisions::list_corrections(&self.db, design).await?;
+        let shown = summary.into_iter().chain(current.map(|current| current.words.as_str()));
+        let own: Vec<&Correction> = shown.flat_map(|words| corrections_of(&all, version, words)).collect();
+        Ok(all.iter().rev().filter(|correction| own.contains(correction)).cloned().collect())
+    }
+
     /// Loads what was said in its threads, and removes the markup there and in the record, which shows only text.
     async fn load_exchanges(&self, row: &mut db::decisions::DecisionRow) -> sqlx::Result<Vec<Exchange>> {
         let mut exchanges = db::decisions::list_exchanges(&self.db, &threads_of(row), row.at, MAX_REPLIES).await?;

@@ -17,6 +17,7 @@ use db::inbox::DoneFilter;
 use db::revisions::RevisionRow;
 use model::account::Caller;
 use model::decision::{MAX_SUMMARY, MAX_WORDS, Risk};
+use model::design::DesignState;
 use model::ids::{ProposalId, RiskId};
 use model::inbox::{Decided, InboxDetail, WatchEvent};
 use model::input::text_fields;
@@ -82,8 +83,18 @@ enum OnLaterEdits {
 
 impl Service {
     async fn merge(&self, caller: &Caller, request: MergeProposal, on_later_edits: OnLaterEdits) -> Result<MergeResult> {
-        let MergeProposal { proposal, revision, summary, outcomes: given, risks, still_holds, current_summary, retire: ended, answers } =
-            request;
+        let MergeProposal {
+            proposal,
+            revision,
+            summary,
+            outcomes: given,
+            risks,
+            still_holds,
+            current_summary,
+            retire: ended,
+            built,
+            answers,
+        } = request;
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
         let added = outcomes::added_risks(&risks)?;
@@ -112,7 +123,7 @@ impl Service {
         let open = threads::move_to_accepted(&mut change, &merge, document, state).await?;
         let decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), &given).await?;
         record::decision(&mut change, &merge, summary, &open, &[decided.clone(), added].concat()).await?;
-        finish(&mut change, &merge).await?;
+        finish(&mut change, &merge, built).await?;
         confirm_or_rewrite(&mut change, (merge.context.design, merge.version), still_holds, &current_summary).await?;
         for risk in &ended {
             retire(&mut change, merge.context.design, risk, &truncate_quote(summary, MAX_WORDS - 1)).await?;
@@ -173,9 +184,14 @@ async fn store_version(change: &mut Change, merge: &PreparedMerge) -> Result<Vec
 }
 
 /// Closes the proposal, and announces the new version to people and to the design's other proposals.
-async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .. }: &PreparedMerge) -> Result<()> {
+async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .. }: &PreparedMerge, is_built: bool) -> Result<()> {
     let ProposalContext { team, design, proposal, .. } = *context;
-    db::context::mark_merged(&mut change.tx, context, *version).await?;
+    let was_built = db::designs::find_state(&mut *change.tx, design).await? == DesignState::Implemented;
+    db::context::mark_merged(&mut change.tx, context, *version, if is_built { DesignState::Implemented } else { DesignState::Accepted })
+        .await?;
+    if is_built {
+        db::designs::update_built(&mut change.tx, design, true, change.at).await?;
+    }
     change.clear_notifications(DoneFilter { proposal: Some(proposal), ..DoneFilter::default() }).await?;
     let news = InboxDetail { news: Some(WatchEvent::Merged), revision: Some(newest.number), ..InboxDetail::default() };
     change.notify_watchers(proposal, &news).await?;
@@ -184,7 +200,8 @@ async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .
     change.announce_unsent(proposal, newest.number).await?;
     change.broadcast(Hint::Threads { team, id: proposal });
     change.queue(Job::Arrive { design });
-    change.record(context, &Event::Merged { revision: newest.number, version: *version });
+    change
+        .record(context, &Event::Merged { revision: newest.number, version: *version, built: (is_built || was_built).then_some(is_built) });
     change.audit_decision();
     Ok(())
 }

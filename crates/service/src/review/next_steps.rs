@@ -9,7 +9,7 @@ use model::ids::{AccountId, ProposalId};
 use model::next_step::StepFacts;
 use model::status::Status;
 
-use super::statuses::Standing;
+use super::statuses::ListedStatus;
 use crate::{Result, Service};
 
 /// One list reads no more live texts. The others count as edited until the next list, as a text with later edits almost always is.
@@ -44,19 +44,19 @@ impl EditedTexts {
 /// Where a proposal stands.
 pub(crate) struct Progress {
     pub status: Status,
-    /// `None` once it is merged, closed or archived.
+    /// `None` once it is merged, closed, paused or archived.
     pub facts: Option<StepFacts>,
 }
 
 impl Service {
     /// Returns where each proposal that still exists stands for `viewer`. The caller has checked access.
     pub(crate) async fn progress(&self, proposals: &[ProposalId], viewer: AccountId) -> Result<HashMap<ProposalId, Progress>> {
-        let (rows, standings) =
-            tokio::join!(db::next_steps::load(&self.db, proposals, viewer, self.clock.now()), self.standings(proposals));
-        let (rows, standings) = (rows?, standings?);
+        let (rows, statuses) =
+            tokio::join!(db::next_steps::load(&self.db, proposals, viewer, self.clock.now()), self.listed_statuses(proposals));
+        let (rows, statuses) = (rows?, statuses?);
         self.compare_with_revisions(&rows).await?;
         let mut rows: HashMap<ProposalId, StepRow> = rows.into_iter().map(|row| (row.proposal, row)).collect();
-        let progress = standings.into_iter().map(|(proposal, Standing { status, obstacle, .. })| {
+        let progress = statuses.into_iter().map(|(proposal, ListedStatus { status, obstacle, .. })| {
             let facts = rows.remove(&proposal).map(|row| StepFacts {
                 is_edited: self.edited_texts.get(&row).unwrap_or(true),
                 obstacle,

@@ -7,6 +7,7 @@ use model::design::{DesignCard, DesignSummary};
 use model::ids::ProposalId;
 use model::next_step::Obstacle;
 use model::proposal::ProposalSummary;
+use model::sentence::truncate_quote;
 use model::status::Status;
 use time::{Duration, OffsetDateTime};
 
@@ -24,6 +25,9 @@ const MAX_AGE: Duration = Duration::MINUTE;
 
 /// Far more than are approved and unmerged at one time. When it is reached, everything is forgotten.
 const MAX_REMEMBERED: usize = 20_000;
+
+/// A card is read at a glance.
+const MAX_CARD_CHARS: usize = 200;
 
 /// Whether a proposal is ready, and what keeps its newest revision from the merge.
 type GateResult = (bool, Option<Obstacle>);
@@ -45,9 +49,9 @@ struct Evaluated {
     until: OffsetDateTime,
 }
 
-/// Where a proposal stands in a list.
+/// A proposal's status in a list.
 #[derive(Clone, Copy)]
-pub(crate) struct Standing {
+pub(crate) struct ListedStatus {
     pub status: Status,
     /// Whether the gate is met while a review is still awaited.
     pub is_awaited: bool,
@@ -55,7 +59,7 @@ pub(crate) struct Standing {
     pub obstacle: Option<Obstacle>,
 }
 
-impl Standing {
+impl ListedStatus {
     fn shown(self) -> Status {
         self.status.shown(self.is_awaited)
     }
@@ -82,20 +86,20 @@ impl Readiness {
 impl Service {
     /// Returns the status that pages show for each proposal that still exists. The caller has checked access.
     pub(crate) async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
-        Ok(self.standings(proposals).await?.into_iter().map(|(proposal, standing)| (proposal, standing.shown())).collect())
+        Ok(self.listed_statuses(proposals).await?.into_iter().map(|(proposal, listed)| (proposal, listed.shown())).collect())
     }
 
     /// Does the same for all that a list is filtered by.
     pub(crate) async fn statuses_to_filter(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
-        let standings = self.standings_within(proposals, MAX_GATES_TO_FILTER).await?;
-        Ok(standings.into_iter().map(|(proposal, standing)| (proposal, standing.shown())).collect())
+        let listed = self.listed_statuses_within(proposals, MAX_GATES_TO_FILTER).await?;
+        Ok(listed.into_iter().map(|(proposal, listed)| (proposal, listed.shown())).collect())
     }
 
-    pub(crate) async fn standings(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Standing>> {
-        self.standings_within(proposals, MAX_GATES).await
+    pub(crate) async fn listed_statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, ListedStatus>> {
+        self.listed_statuses_within(proposals, MAX_GATES).await
     }
 
-    async fn standings_within(&self, proposals: &[ProposalId], max_gates: usize) -> Result<HashMap<ProposalId, Standing>> {
+    async fn listed_statuses_within(&self, proposals: &[ProposalId], max_gates: usize) -> Result<HashMap<ProposalId, ListedStatus>> {
         if proposals.is_empty() {
             return Ok(HashMap::new());
         }
@@ -124,7 +128,7 @@ impl Service {
             let last = self.readiness.get(row.proposal).filter(|_| row.stamp.is_some());
             let (ready, obstacle) = last.map_or(UNAPPROVED, |last| (last.ready, last.obstacle));
             let status = row.status.reviewed(ready, row.changes_requested);
-            (row.proposal, Standing { status, is_awaited: status == Status::Ready && row.is_awaited, obstacle })
+            (row.proposal, ListedStatus { status, is_awaited: status == Status::Ready && row.is_awaited, obstacle })
         };
         Ok(rows.into_iter().map(status).collect())
     }
@@ -138,23 +142,32 @@ impl Service {
     /// Does the same for each design's current proposal.
     pub(crate) async fn add_statuses(&self, designs: &mut [DesignSummary]) -> Result<()> {
         let current = designs.iter_mut().filter_map(|design| design.current.as_mut());
-        self.refine(current.map(|proposal| (proposal.id, &mut proposal.status, &mut proposal.awaited)).collect()).await
+        self.refine(current.map(|proposal| (proposal.id, &mut proposal.status, &mut proposal.awaited)).collect()).await?;
+        for design in designs {
+            design.stage =
+                design.current.as_ref().map_or(design.stage, |current| design.stage.reviewed(current.status.shown(current.awaited)));
+        }
+        Ok(())
     }
 
-    /// Does the same for each card's open proposal.
+    /// Does the same for each card's open proposal, and makes its line plain text.
     pub(crate) async fn cards_with_statuses(&self, mut cards: Vec<DesignCard>) -> Result<Vec<DesignCard>> {
         let open = cards.iter_mut().filter_map(|card| card.status.as_mut().map(|(id, status)| (*id, status, &mut card.awaited)));
         self.refine(open.collect()).await?;
+        for card in &mut cards {
+            card.stage = card.status.map_or(card.stage, |(_, status)| card.stage.reviewed(status.shown(card.awaited)));
+            card.line = truncate_quote(&render::strip_markup(&card.line), MAX_CARD_CHARS);
+        }
         Ok(cards)
     }
 
     async fn refine(&self, mut listed: Vec<(ProposalId, &mut Status, &mut bool)>) -> Result<()> {
         listed.retain(|(_, status, _)| **status == Status::InReview);
         let ids: Vec<ProposalId> = listed.iter().map(|(id, ..)| *id).collect();
-        let found = self.standings(&ids).await?;
+        let found = self.listed_statuses(&ids).await?;
         for (id, status, is_awaited) in listed {
-            if let Some(standing) = found.get(&id) {
-                (*status, *is_awaited) = (standing.status, standing.is_awaited);
+            if let Some(found) = found.get(&id) {
+                (*status, *is_awaited) = (found.status, found.is_awaited);
             }
         }
         Ok(())

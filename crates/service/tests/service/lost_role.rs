@@ -81,6 +81,17 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     },
         after scene.merged();
     set_review_by: SetReviewBy { team: SLUG.into(), number: 1, date: Some(time::macros::date!(2099-01-31)) }, after scene.merged();
+    mark_built: api::standing::MarkBuilt { team: SLUG.into(), number: 1, version: 1 }, after scene.merged();
+    report_difference: api::standing::ReportDifference { team: SLUG.into(), number: 1, why: "It waits.".into() }, after scene.merged();
+    confirm_design: api::standing::ConfirmDesign { team: SLUG.into(), number: 1, version: 1, date: None }, after scene.merged();
+    correct_summary: api::standing::CorrectSummary {
+        team: SLUG.into(), number: 1, version: 1, earlier: "We rerty.".into(), words: "We retry.".into()
+    },
+        after scene.merged_with_summary();
+    change_follow_up: api::standing::ChangeFollowUp {
+        thread: scene.id("threads").await, person: None, due: Some(time::macros::date!(2099-02-01))
+    },
+        after scene.follow_up();
     retire_risk: api::standing::RetireRisk { team: SLUG.into(), number: 1, risk: scene.id("threads").await, reason: "Fixed.".into() },
         after scene.merged_with_risk();
     set_design_policy: SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(Policy::default()) };

@@ -3,6 +3,7 @@
 use api::archives::ImportFile;
 use api::proposals::{CloseProposal, MergeProposal};
 use api::readers::SetRestricted;
+use model::design::DesignState;
 use model::integration::ConnectionKind::{MattermostChannel, SlackChannel};
 use model::integration::DeliveryState;
 use model::proposal::ClosedAs;
@@ -45,6 +46,17 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
     let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. The design is accepted.\n> One table.";
     assert_eq!(posts(&fixture, &chat), [merged]);
 
+    for (state, reason) in [(DesignState::Implemented, ""), (DesignState::Withdrawn, "We buy one.")] {
+        let step = api::designs::ChangeDesignState { team: SLUG.into(), number: 1, state, successor: None, reason: reason.into() };
+        fixture.service.call(&fixture.cy, step).await.unwrap();
+    }
+    fixture.deliver().await;
+    let today = model::sentence::say_date(fixture.service.clock().now().date());
+    assert_eq!(
+        posts(&fixture, &chat),
+        [format!("**[D-1 Ledger](/designs/1)**\nCy ended this design. Withdrawn on {today}.\n> We buy one.")]
+    );
+
     for closed_as in [None, Some(ClosedAs::Rejected), Some(ClosedAs::Deferred)] {
         let close = CloseProposal { proposal: fixture.draft_proposal().await, reason: "Too costly.".into(), closed_as };
         fixture.service.call(&fixture.cy, close).await.unwrap();
@@ -60,7 +72,7 @@ async fn a_channel_hears_nothing_of_an_import_or_of_a_design_restricted_since(db
     let chat = Chat::connect(&fixture, MattermostChannel).await;
     fixture.sent_proposal().await;
     fixture.service.call(&fixture.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
-    for state in ["proposed", "accepted", "rejected", "deferred"] {
+    for state in ["proposed", "accepted", "rejected", "deferred", "withdrawn"] {
         let file =
             json!({ "team": SLUG, "path": format!("{state}.md"), "text": "# Old\n", "fingerprint": "", "title": "Old", "state": state });
         fixture.service.call(&fixture.di, serde_json::from_value::<ImportFile>(file).unwrap()).await.unwrap();

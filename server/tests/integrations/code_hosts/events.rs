@@ -94,7 +94,7 @@ async fn the_design_lists_its_pull_requests_and_offers_to_be_marked_after_the_la
     accept_design(&f).await;
     let host = Host::connect(&f, Github, false).await;
     let (editor, reviewer) = (f.server.signed_in_browser(f.ada.account).await, f.server.signed_in_browser(f.bo.account).await);
-    let (page, offer) = ("/teams/payments/designs/1", "Mark as implemented");
+    let (page, offer) = ("/teams/payments/designs/1", "The last pull request for this design is merged.");
     let (mut first, mut second) = (host.event(7, "D-1 <b>Books</b>\0", COMMIT), host.event(8, "D-1", NEXT_COMMIT));
     (first["pull_request"]["state"], first["pull_request"]["merged"]) = (json!("closed"), json!(true));
     second["pull_request"]["html_url"] = json!("javascript:alert(1)");

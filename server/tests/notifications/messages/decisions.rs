@@ -29,7 +29,7 @@ async fn every_author_hears_of_a_closing_that_stands_and_it_is_not_their_turn(db
 }
 
 #[testkit::test]
-async fn an_author_hears_that_their_design_is_retired_and_not_of_their_own_merge(db: PgPool) {
+async fn authors_and_approvers_hear_that_a_design_is_ended_and_not_of_their_own_merge(db: PgPool) {
     let scene = Scene::new(db).await;
     for _ in 0..2 {
         scene.service.call(&scene.ada, MergeProposal::new(scene.approved_proposal().await, 1)).await.unwrap();
@@ -38,6 +38,9 @@ async fn an_author_hears_that_their_design_is_retired_and_not_of_their_own_merge
     for (number, state, said) in [(1, DesignState::Withdrawn, "Di withdrew this design."), (2, DesignState::Superseded, "as superseded.")] {
         let step = ChangeDesignState { team: SLUG.into(), number, state, successor: Some(3), reason: "We buy one.".into() };
         scene.service.call(&scene.di, step).await.unwrap();
-        assert_says(&scene.mails::<1>().await[0], &["To: ada@", said, "We buy one."], &["Next:"]);
+        let mails = scene.mails::<2>().await;
+        for to in ["ada@", "bo@"] {
+            assert_says(mails.iter().find(|mail| mail.to.contains(to)).unwrap(), &[said, "We buy one."], &["Next:"]);
+        }
     }
 }

@@ -311,6 +311,9 @@ export type DesignCard = {
   moved_to?: ForeignDesign | null;
   /** Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready. */
   awaited: boolean;
+  stage: Stage;
+  /** [`Standing::line`] as plain text. Empty for a restricted design. */
+  line: string;
 };
 
 /** A numbered document of a team. */
@@ -349,6 +352,8 @@ export type DesignSummary = {
   imported?: ImportFacts | null;
   /** In search results, the places that have the words: its title or else its text, a decision, and a thread. */
   hits: Array<SearchHit>;
+  /** The stage of `standing`, with what its review has come to. */
+  stage: Stage;
 };
 
 /** The signed-in user, as the offline store needs them. */
@@ -457,8 +462,11 @@ export type FileTarget =
 /** Finds possible reviewers that match `like`: up to 5 groups, then up to 20 members who can review, by name. Role: editor. */
 export type FindCandidates = { proposal: ProposalId; like: string };
 
-/** Finds up to 10 designs by the start of their number or by words of their title, best match first. */
-export type FindDesigns = { team: string; like: string };
+/**
+ * Finds up to 10 designs by the start of their number or by words of their title, best match first. `in_effect` finds only
+ * accepted and implemented ones.
+ */
+export type FindDesigns = { team: string; like: string; in_effect: boolean };
 
 /** Returns what a link to a file leads to. */
 export type FindFile = { team: string; path: string };
@@ -1482,6 +1490,9 @@ export type SignedPart = {
   /** With the white space around. */
   reach: [number, number];
 };
+
+/** Only a [`Standing`] or a proposal's page makes one that calls a design accepted. */
+export type Stage = string;
 
 /** Computed from the state, the reviews and the gate, and never stored. */
 export type Status = "draft" | "in_review" | "changes_requested" | "ready" | "accepted" | "rejected" | "deferred" | "closed";

@@ -1,8 +1,9 @@
 /** Labels for the authorship card. */
+import type { Person } from "../../base/contract/generated.ts";
 import type { AuthorShare } from "./request.ts";
 
 export function describeOrigin({ how }: AuthorShare): string {
-  if (typeof how === "object") return `accepted it from a suggestion by ${how.suggested.name}`;
+  if (typeof how === "object") return `accepted it from a suggestion by ${signature(how.suggested)}`;
   switch (how) {
     case "wrote":
       return "wrote it";
@@ -18,7 +19,13 @@ export function describeOrigin({ how }: AuthorShare): string {
 }
 
 export function authorName({ who, how }: AuthorShare): string {
-  return who?.name ?? (how === "accepted" ? "The accepted text" : "Unknown");
+  if (who) return signature(who);
+  return how === "accepted" ? "The accepted text" : "Unknown";
+}
+
+/** Returns "Ada", or "Ada (via laptop agent)". */
+function signature({ name, via }: Person): string {
+  return via ? `${name} (via ${via})` : name;
 }
 
 /** Returns each share as a whole percentage, never rounded to 0 or 100. */

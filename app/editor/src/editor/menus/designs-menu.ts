@@ -2,7 +2,7 @@
 import type { CompletionContext, CompletionResult } from "@codemirror/autocomplete";
 
 import type { DesignCard } from "../../base/contract/generated.ts";
-import { proposalLabel, stateLabel } from "../../markdown/references/cards.ts";
+import { stageBadge } from "../../markdown/references/cards.ts";
 import { currentDesign, meaningOf } from "../../markdown/references/meaning.ts";
 import { designName, designUrl, fullDesignName } from "../../markdown/references/names.ts";
 import { rpc, toForm } from "../../base/net/rpc.ts";
@@ -24,7 +24,7 @@ export async function designsMenu(context: CompletionContext): Promise<Completio
   if (context.aborted || found.length === 0) return null;
   const options = found.map((card, index) => ({
     label: `${designName(card.number)} ${card.title}`,
-    detail: proposalLabel(card) ?? stateLabel(card),
+    detail: stageBadge(card.stage).label,
     apply: references[index]!,
   }));
   return { from: context.pos - typed[1]!.length, options, filter: false };

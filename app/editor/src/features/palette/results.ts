@@ -1,20 +1,11 @@
 /** Turns the server's designs and search results into palette items. */
 import type { DesignSummary, SearchResult, SearchResults } from "../../base/contract/generated.ts";
-import { stateLabel } from "../../markdown/references/cards.ts";
+import { stageBadge } from "../../markdown/references/cards.ts";
 import { byline, importedYear } from "../../markdown/references/imported.ts";
 import { designName, designUrl } from "../../markdown/references/names.ts";
 import type { DesignFacts, PaletteItem, Segment } from "./item.ts";
 import { navigate } from "./navigate.ts";
 import type { Team } from "../../base/session/teams.ts";
-
-/** As in `app/src/components/ui/badge.rs`. */
-const TONES: Readonly<Record<string, string>> = {
-  "In review": "warning",
-  "Changes requested": "danger",
-  Ready: "accent",
-  Accepted: "success",
-  Implemented: "success",
-};
 
 /** More would crowd out the results. */
 const MAX_TEAM_ROWS = 3;
@@ -27,7 +18,6 @@ export function designItem(
   at = design.changed,
 ): PaletteItem & { design: DesignFacts } {
   const href = designUrl(slug, design.number);
-  const status = stateLabel({ state: design.closed_as ?? design.state }, design.current?.awaited ? "in_review" : design.current?.status);
   return {
     id: href,
     group: "Designs",
@@ -35,7 +25,7 @@ export function designItem(
     before: designName(design.number),
     ...(teams.length > 1 ? { detail: teamName(slug, teams) } : {}),
     icon: "file-text",
-    design: { href, status: { label: status, tone: TONES[status] ?? "" }, year: yearOf(design, at) },
+    design: { href, status: stageBadge(design.stage), year: yearOf(design, at) },
     href,
     run: () => navigate(href),
   };

@@ -1,5 +1,5 @@
 /** Fetches and caches summaries of referenced designs, batching lookups into one request. */
-import type { ClosedAs, DesignCard, DesignState } from "../../base/contract/generated.ts";
+import type { DesignCard, Stage } from "../../base/contract/generated.ts";
 import { rpc } from "../../base/net/rpc.ts";
 
 /** A design's state changes only a few times in its life. */
@@ -64,14 +64,18 @@ export class DesignCardCache {
   }
 }
 
-export function stateLabel({ state, archived = false }: { state: DesignState | ClosedAs } & Partial<Pick<DesignCard, "archived">>, status?: string): string {
-  // A design that is only proposed has its proposal's status.
-  return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? "draft") : state);
+/** As in `app/src/components/ui/badge.rs`. */
+const TONES: Readonly<Record<Stage, string>> = { in_review: "warning", changes_requested: "danger", ready: "accent", accepted: "success", implemented: "success" };
+
+/** Returns the label and the CSS class of a design's badge. */
+export function stageBadge(stage: Stage): { label: string; tone: string } {
+  return { label: toLabel(stage), tone: TONES[stage] ?? "" };
 }
 
-/** Returns the status label of the newest open proposal, or null if there is none. */
-export function proposalLabel({ proposal, status, awaited }: Pick<DesignCard, "proposal" | "status" | "awaited">): string | null {
-  return proposal && toLabel(awaited ? proposal[1] : (status?.[1] ?? proposal[1]));
+/** Returns the status label of the newest open proposal to change an accepted design, or null if there is none. */
+export function proposalLabel({ state, proposal, status, awaited }: Pick<DesignCard, "state" | "proposal" | "status" | "awaited">): string | null {
+  if (proposal === null || state === "proposed") return null;
+  return state === "superseded" || state === "withdrawn" ? "Paused" : toLabel(awaited ? proposal[1] : (status?.[1] ?? proposal[1]));
 }
 
 function toLabel(word: string): string {

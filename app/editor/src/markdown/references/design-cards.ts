@@ -1,10 +1,10 @@
-/** Hover cards with the title and state of referenced designs, in the reader, comments and the editor. */
+/** Hover cards with the title and standing of referenced designs, in the reader, comments and the editor. */
 import type { DesignCard } from "../../base/contract/generated.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { HoverCard } from "../../base/dom/hover-card.ts";
 import { currentTeam, teamsOnPage } from "../../base/session/teams.ts";
 import { adoptStyles } from "../../base/dom/style-sheet.ts";
-import { DesignCardCache, proposalLabel, stateLabel } from "./cards.ts";
+import { DesignCardCache, proposalLabel, stageBadge } from "./cards.ts";
 import { byline, importedYear } from "./imported.ts";
 import { meaningOf } from "./meaning.ts";
 import { designName, fullDesignName, parseDesignName, parseDesignUrl, type DesignPlace } from "./names.ts";
@@ -58,17 +58,17 @@ async function fill(reference: Element, place: HTMLElement): Promise<boolean> {
   return card !== null;
 }
 
-const TONES: Readonly<Record<string, string>> = { "In review": "warning", "Changes requested": "danger", Ready: "accent", Accepted: "success", Implemented: "success" };
-
 function renderCard(name: string, card: DesignCard, place: HTMLElement): void {
   place.className = "design-card";
-  const label = card.moved_to ? `Moved to ${fullDesignName(card.moved_to)}` : stateLabel(card, card.awaited ? "in_review" : card.status?.[1]);
+  const elsewhere = card.moved_to ? `Moved to ${fullDesignName(card.moved_to)}` : "Archived";
+  const { label, tone } = card.archived ? { label: elsewhere, tone: "" } : stageBadge(card.stage);
   const head = place.appendChild(createEl("p", "line"));
-  head.append(createEl("span", "muted small", name), badge(label, TONES[label] ?? ""));
+  head.append(createEl("span", "muted small", name), badge(label, tone));
   place.append(createEl("p", "title", card.title));
+  if (card.line && !card.moved_to) place.append(createEl("p", "", card.line));
   const proposal = proposalLabel(card);
   const facts = card.imported ? [byline(card.imported), importedYear(card.imported)] : [`Owner: ${card.owner.name}`];
-  if (proposal !== null && card.state !== "proposed") facts.push(`Proposal: ${proposal.toLowerCase()}`);
+  if (proposal !== null) facts.push(`Proposal: ${proposal.toLowerCase()}`);
   place.append(createEl("p", "muted small", facts.filter(Boolean).join(" · ")));
 }
 
@@ -77,6 +77,6 @@ function badge(text: string, tone: string): HTMLElement {
 }
 
 const STYLE = `
-.design-card { display: grid; gap: .25rem; min-inline-size: 12rem; font-size: .875rem; line-height: 1.45 }
-.design-card .title { font-weight: 600; overflow-wrap: anywhere }
+.design-card { display: grid; gap: .25rem; min-inline-size: 12rem; overflow-wrap: anywhere; font-size: .875rem; line-height: 1.45 }
+.design-card .title { font-weight: 600 }
 `;

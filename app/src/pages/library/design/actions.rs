@@ -4,7 +4,6 @@ use api::designs::ArchiveDesign;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use model::design::DesignPage;
-use model::lifecycle::is_in_effect;
 use model::pull_request::PullRequestState;
 use model::role::Permission;
 
@@ -12,8 +11,7 @@ use super::correct_dialog::{CorrectDialog, may_correct};
 use super::dependents::Dependents;
 use super::move_dialog::MoveDialog;
 use super::propose_dialog::{ProposeDialog, Proposing};
-use super::review_date_dialog::ReviewDateDialog;
-use super::state_dialog::{StateDialog, allowed_states};
+use super::steps::Steps;
 use crate::components::{Call, CallError, CallForm, Icon, Menu, ShareItem};
 use crate::pages::links;
 
@@ -24,13 +22,14 @@ pub(super) fn DesignActions(
     design: DesignPage,
     dependents: Dependents,
     proposing: Proposing,
+    steps: Steps,
     renaming: RwSignal<bool>,
     changed: Callback<()>,
 ) -> impl IntoView {
-    let (choices, correcting) = (allowed_states(&design), may_correct(&design).then(|| RwSignal::new(false)));
+    let correcting = may_correct(&design).then(|| RwSignal::new(false));
     let has_open_pull = design.pull_requests.iter().any(|pull| pull.state == PullRequestState::Open);
     let archive_label = if has_open_pull { "Archive, and hold its pull requests" } else { "Archive" };
-    let DesignPage { number, state, life: lifecycle, archived, role, imported, .. } = design;
+    let DesignPage { number, life: lifecycle, archived, role, imported, .. } = design;
     let archive = Call::<ArchiveDesign>::new();
     Effect::new(move |_| {
         if matches!(archive.value().get(), Some(Ok(()))) {
@@ -39,18 +38,21 @@ pub(super) fn DesignActions(
     });
     let hash = use_location().hash;
     Effect::new(move || proposing.open.set(hash.get_untracked().trim_start_matches('#') == "propose"));
-    let (moving, dating) = (RwSignal::new(false), RwSignal::new(false));
     let may_rename = role.may(Permission::Write) && !archived;
-    let (may_change_state, may_set_review_date) = (!choices.is_empty(), role.may(Permission::Write) && !archived && is_in_effect(state));
     let may_manage = role.may(Permission::Administer) && lifecycle.moved_to.is_none();
     let (may_move, changing_team) = (may_manage && !archived, RwSignal::new(false));
     let export = export_links(&team, number, imported);
-    let lifecycle_items = (
-        may_rename.then(|| opener("pencil", "Rename", renaming)),
-        may_change_state.then(|| opener("circle-dot", "Change state…", moving)),
-        may_set_review_date.then(|| opener("clock", "Set re-check date…", dating)),
-        correcting.map(|open| opener("history", "Correct the import…", open)),
-    );
+    let lifecycle_items = [
+        ("pencil", "Rename", may_rename.then_some(renaming)),
+        ("type", "Correct the summary…", steps.correct),
+        ("check", "Mark as implemented…", steps.mark_built),
+        ("circle", "Mark as not implemented…", steps.unmark_built),
+        ("clock", "Set re-check date…", steps.set_recheck),
+        ("history", "Correct the import…", correcting),
+        ("circle-x", "End…", steps.end),
+        ("archive-restore", "Reinstate…", steps.reinstate),
+    ];
+    let lifecycle_items = lifecycle_items.into_iter().filter_map(|(icon, label, open)| Some(opener(icon, label, open?))).collect_view();
     let (slug, details) = (team.clone(), links::design_details(&team, number));
     let manage = may_manage.then(|| {
         view! {
@@ -78,8 +80,6 @@ pub(super) fn DesignActions(
         </Menu>
         <CallError of=archive.value()/>
         {proposing.allowed.then(|| view! { <ProposeDialog proposing team=team.clone() number/> })}
-        {may_change_state.then(|| view! { <StateDialog open=moving team=team.clone() number choices changed/> })}
-        {may_set_review_date.then(|| view! { <ReviewDateDialog open=dating team=team.clone() number date=lifecycle.review_by changed/> })}
         {correcting.map(|open| view! { <CorrectDialog open team=team.clone() number/> })}
         {may_move.then(|| view! { <MoveDialog open=changing_team team number dependents/> })}
     }

@@ -2,13 +2,13 @@
 
 use api::designs::ListBacklinks;
 use leptos::prelude::*;
-use model::design::{Backlink, DesignState};
+use model::design::Backlink;
 use model::invisible::spell_out;
 use model::page::Page;
 
 use super::sidebar::sidebar_list;
 use crate::backend;
-use crate::components::DesignBadge;
+use crate::components::StageBadge;
 use crate::pages::links;
 
 /// Lists them newest first, or renders nothing if there are none.
@@ -32,10 +32,11 @@ pub(super) fn name_and_address(here: &str, Backlink { team, number, .. }: &Backl
 
 fn entry(team: &str, backlink: Backlink) -> AnyView {
     let (name, address) = name_and_address(team, &backlink);
-    let Backlink { title, state, accepted, .. } = backlink;
+    let Backlink { title, standing, accepted, .. } = backlink;
+    let is_decided = standing.words.is_some() || standing.end.is_some();
     view! {
         <li>
-            <div class="line">{(state != DesignState::Proposed).then(|| view! { <DesignBadge state/> })} <span class="muted small">{name}</span></div>
+            <div class="line">{is_decided.then(|| view! { <StageBadge stage=standing.stage()/> })} <span class="muted small">{name}</span></div>
             <a href=address>{spell_out(&title)}</a>
             {(!accepted).then(|| view! { <p class="muted small">"in a text that is not accepted yet"</p> })}
         </li>

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use leptos_meta::Title;
-use model::decision::Standing;
+use model::decision::Decisions;
 use model::design::DesignPage;
 use model::invisible::spell_out;
 use model::proposal::{ProposalState, ProposalSummary};
@@ -12,7 +12,8 @@ use time::OffsetDateTime;
 use super::actions::DesignActions;
 use super::dependents::Dependents;
 use super::propose_dialog::Proposing;
-use crate::components::{Badge, BarTitle, DesignBadge, Icon, ShareButton, SharePopover, Timestamp, Tone};
+use super::steps::Steps;
+use crate::components::{Badge, BarTitle, Icon, ShareButton, SharePopover, StageBadge, Timestamp, Tone};
 use crate::pages::frame::{DesignName, DrawerButtons, TeamCrumb};
 use crate::pages::links;
 
@@ -29,9 +30,10 @@ pub(super) fn DesignBar(
     versions: AnyView,
     dependents: Dependents,
     proposing: Proposing,
+    steps: Steps,
     changed: Callback<()>,
 ) -> impl IntoView {
-    let (number, state, title) = (design.number, design.state, RwSignal::new(design.title.clone()));
+    let (number, stage, title) = (design.number, design.standing.stage(), RwSignal::new(design.title.clone()));
     let window_title = format!("D-{number} {}", spell_out(&design.title));
     let (may_rename, renaming) = (Signal::stored(design.role.may(Permission::Write) && !design.archived), RwSignal::new(false));
     let on_renamed = Callback::new(move |renamed: String| {
@@ -47,13 +49,13 @@ pub(super) fn DesignBar(
             <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span><DesignName team=team.clone() number/></span></nav>
             <BarTitle team=team.clone() number title=Signal::from(title) may_rename renaming on_renamed/>
             <div class="design-state">
-                <DesignBadge state/>
+                <StageBadge stage/>
                 {move || restricted.get().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
             {versions}
-            <div class="bar-state">{open_changes(&team, number, &open)}</div>
+            <div class="bar-state">{open_changes(&team, &design, &open)}</div>
             <ShareButton team=team.clone()/>
-            <DesignActions team design dependents proposing renaming changed/>
+            <DesignActions team design dependents proposing steps renaming changed/>
         </header>
         {share}
     }
@@ -61,11 +63,11 @@ pub(super) fn DesignBar(
 }
 
 /// Lists the amendments and the first decision. Each keeps its number, because pull requests name that.
-pub(super) fn version_menu(team: &str, number: i32, standing: &Standing) -> AnyView {
+pub(super) fn version_menu(team: &str, number: i32, decisions: &Decisions) -> AnyView {
     let when = |at: OffsetDateTime| view! { <Timestamp at/> " · " }.into_any();
-    let amendments = standing.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), when(one.at)));
-    let first = standing.first.iter().map(|first| {
-        let facts = standing.imported.as_ref().filter(|_| first.imported);
+    let amendments = decisions.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), when(one.at)));
+    let first = decisions.first.iter().map(|first| {
+        let facts = decisions.imported.as_ref().filter(|_| first.imported);
         let date = facts.map_or_else(|| when(first.at), |facts| facts.short_date().map(|date| format!("{date} · ")).into_any());
         (1, "First decision".to_owned(), date)
     });
@@ -95,8 +97,13 @@ pub(super) fn version_menu(team: &str, number: i32, standing: &Standing) -> AnyV
 }
 
 /// Links to the open proposal, or to the list if there are several.
-pub(super) fn open_changes(team: &str, number: i32, open: &[ProposalSummary]) -> AnyView {
-    let state = if open.iter().all(|proposal| proposal.state == ProposalState::InReview) { "in review" } else { "open" };
+pub(super) fn open_changes(team: &str, design: &DesignPage, open: &[ProposalSummary]) -> AnyView {
+    let number = design.number;
+    let state = match open.iter().all(|proposal| proposal.state == ProposalState::InReview) {
+        _ if design.standing.end.is_some() => "paused",
+        true => "in review",
+        false => "open",
+    };
     let (link, label) = match open {
         [] => return ().into_any(),
         [only] => (links::proposal(team, number, only.number, ""), format!("1 proposal {state}")),

@@ -1,25 +1,31 @@
-//! The card that a design leads with: what holds today, the risks and follow-ups of every merge, and the amendments.
+//! The card that a design leads with: where it stands, the risks and follow-ups of every merge, and the amendments.
 
+pub(super) mod end;
+mod follow_up_dialog;
 mod follow_ups;
+mod progress;
 mod retire_dialog;
 mod risks;
 mod summary;
 
 use leptos::prelude::*;
 use model::account::Person;
-use model::decision::say_awaited;
-use model::decision::{Amendment, FirstDecision, Lead, Refusal, Standing};
+use model::decision::{Amendment, Decisions, FirstDecision, Lead, Refusal, corrections_of, say_awaited};
 use model::ids::ThreadId;
 use model::invisible::spell_out;
 use model::origin::ImportFacts;
 use model::proposal::ClosedAs;
 use model::sentence::list_names;
 
+use self::end::end_view;
 use self::follow_ups::follow_up_list;
+use self::progress::{built_line, recheck_question};
 use self::retire_dialog::RetireDialog;
 use self::risks::{Risks, risk_list};
 use self::summary::{SummaryDialog, current_summary, newest_amendment};
-use crate::components::{Icon, Timestamp};
+use super::propose_dialog::Proposing;
+use super::steps::Steps;
+use crate::components::{CorrectionDialog, Icon, Timestamp};
 use crate::pages::links;
 
 /// The amendments that are shown before the rest is unfolded.
@@ -31,43 +37,81 @@ pub(super) fn DecisionCard(
     team: String,
     /// The design's number.
     number: i32,
-    standing: Standing,
+    decisions: Decisions,
     /// Whether the design came from another team.
     moved: bool,
-    /// Called when the summary was updated.
+    #[prop(optional)] steps: Steps,
+    #[prop(optional)] proposing: Option<Proposing>,
+    /// Called when a summary or a follow-up was changed.
     changed: Callback<()>,
 ) -> impl IntoView {
-    let (record, mut summary_dialog) = (|version| links::decision(&team, number, version), None);
-    let lead = match standing.lead() {
-        None => return standing.refusal.map(|refusal| card(refusal_view(refusal, standing.imported))).into_any(),
-        Some(Lead::First(first)) => first_view(record(1), first.clone(), standing.imported.clone(), moved),
-        Some(Lead::Summary(summary)) => current_summary(record(summary.version), summary),
-        Some(Lead::Amendment(newest)) => {
-            let (updating, version, earlier) =
-                (standing.can_retire.then(RwSignal::default), newest.version, standing.summary.clone().map(|one| one.words));
-            summary_dialog = updating.map(|open| view! { <SummaryDialog open team=team.clone() number version earlier changed/> });
-            newest_amendment(record(version), newest, standing.summary.clone(), updating)
-        }
+    let Some(lead) = decisions.lead() else {
+        return decisions.refusal.map(|refusal| card(refusal_view(refusal, decisions.imported))).into_any();
     };
-    let amendments = (!standing.amendments.is_empty()).then(|| amendment_list(&team, number, &standing));
-    let Standing { risks, follow_ups, can_tick, can_retire, .. } = standing;
+    let standing = &decisions.standing;
+    let file_words = || decisions.imported.as_ref().map(|facts| facts.summary.clone());
+    let held = Some(standing.dated_words()).filter(|words| !words.is_empty()).or_else(file_words).unwrap_or_default();
+    let (lead, summary_dialog) = match end_view(&team, number, standing, &held, steps.reinstate) {
+        Some(end) => (end, None),
+        None => holding_view((&team, number), &decisions, lead, moved, changed),
+    };
+    let (version, earlier) = (standing.version, standing.words.as_ref().map(|words| words.text.clone()).unwrap_or_default());
+    let correction_dialog = steps.correct.map(|open| view! { <CorrectionDialog open team=team.clone() number version earlier changed/> });
+    let progress = (built_line(standing, steps), recheck_question(standing, steps, proposing));
+    let amendments = (!decisions.amendments.is_empty()).then(|| amendment_list(&team, number, &decisions));
+    let class = if standing.notice().is_some() { "decision-card over" } else { "decision-card" };
+    let Decisions { risks, follow_ups, can_tick, can_retire, .. } = decisions;
     let (has_risks, has_follow_ups) = (!risks.is_empty(), !follow_ups.is_empty());
     let risks = Risks::new(&team, number, risks, can_retire);
     let lists = (has_risks || has_follow_ups).then(|| {
-        let (risks, follow_ups) =
-            (has_risks.then(|| risk_list(risks)), has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick)));
-        view! { <div class="decision-lists">{risks} {follow_ups}</div> }
+        let follow_ups = has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick, can_retire.then_some(changed)));
+        view! { <div class="decision-lists">{has_risks.then(|| risk_list(risks))} {follow_ups}</div> }
     });
     let dialog = (has_risks && can_retire).then(|| view! { <RetireDialog risks/> });
-    let card = card(view! { {lead} {lists} {amendments} }.into_any());
-    view! { {card} {dialog} {summary_dialog} }.into_any()
+    view! {
+        <section id="decision" class=class aria-label="Decision">{lead} {progress} {lists} {amendments}</section>
+        {dialog} {summary_dialog} {correction_dialog}
+    }
+    .into_any()
+}
+
+/// Returns the top of the card while the design is not ended, and the dialog that updates its summary.
+fn holding_view(
+    (team, number): (&str, i32),
+    decisions: &Decisions,
+    lead: Lead<'_>,
+    moved: bool,
+    changed: Callback<()>,
+) -> (AnyView, Option<AnyView>) {
+    let Decisions { standing, corrections, summary, .. } = decisions;
+    let (version, words) = (standing.version, standing.words.as_ref().map_or("", |words| &words.text));
+    let corrected = corrections_of(corrections, version, words).first().map(|newest| format!("Corrected by {}", newest.by.signature()));
+    let top = Top { record: links::decision(team, number, version), corrected };
+    match lead {
+        Lead::First(first) => (first_view(top, first.clone(), decisions.imported.clone(), moved), None),
+        Lead::Summary(summary) => (current_summary(top, summary), None),
+        Lead::Amendment(newest) => {
+            let (updating, earlier) = (decisions.can_retire.then(RwSignal::default), summary.clone().map(|one| one.words));
+            let dialog =
+                updating.map(|open| view! { <SummaryDialog open team=team.to_owned() number version earlier changed/> }.into_any());
+            (newest_amendment(top, newest, summary.clone(), updating), dialog)
+        }
+    }
+}
+
+/// What the top of the card has, whichever words lead.
+struct Top {
+    /// The address of the full record.
+    record: String,
+    /// "Corrected by Mira".
+    corrected: Option<String>,
 }
 
 fn card(content: AnyView) -> AnyView {
     view! { <section id="decision" class="decision-card" aria-label="Decision">{content}</section> }.into_any()
 }
 
-fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
+fn first_view(top: Top, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
     let FirstDecision { summary, approvers, authors, awaited, imported, at } = first;
     let (heading, summary) = match facts.filter(|_| imported) {
         Some(facts) => (imported_heading("Accepted", &facts), facts.summary),
@@ -80,7 +124,7 @@ fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, 
         }
         None => (view! { <strong>"Decided " <Timestamp at/></strong> }.into_any(), summary),
     };
-    lead_view(heading, &if imported { String::new() } else { byline(&authors, &approvers, &awaited) }, record, &summary)
+    lead_view(heading, &if imported { String::new() } else { byline(&authors, &approvers, &awaited) }, top, &summary)
 }
 
 /// Returns "By Mira and Theo · Approved by Fay · Merged without Jonas’s review".
@@ -89,7 +133,8 @@ fn byline(authors: &[Person], approvers: &[Person], awaited: &[Person]) -> Strin
     [name("By", authors), name("Approved by", approvers), say_awaited(awaited)].into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn lead_view(heading: AnyView, byline: &str, record: String, words: &str) -> AnyView {
+fn lead_view(heading: AnyView, byline: &str, Top { record, corrected }: Top, words: &str) -> AnyView {
+    let byline = (!byline.is_empty()).then(|| byline.to_owned()).into_iter().chain(corrected).collect::<Vec<_>>().join(" · ");
     view! {
         <header>
             <span class="decision-mark accepted"><Icon name="circle-check"/></span>
@@ -97,7 +142,7 @@ fn lead_view(heading: AnyView, byline: &str, record: String, words: &str) -> Any
             <a href=record>"Full record"</a>
         </header>
         {summary_view(words)}
-        {(!byline.is_empty()).then(|| view! { <p class="decision-byline muted small">{byline.to_owned()}</p> })}
+        {(!byline.is_empty()).then(|| view! { <p class="decision-byline muted small">{byline}</p> })}
     }
     .into_any()
 }
@@ -130,8 +175,8 @@ fn summary_view(summary: &str) -> AnyView {
     (!summary.is_empty()).then(|| view! { <p class="decision-summary">{spell_out(summary)}</p> }).into_any()
 }
 
-fn amendment_list(team: &str, number: i32, standing: &Standing) -> AnyView {
-    let (amendments, leads) = (standing.amendments.clone(), matches!(standing.lead(), Some(Lead::Amendment(_))));
+fn amendment_list(team: &str, number: i32, decisions: &Decisions) -> AnyView {
+    let (amendments, leads) = (decisions.amendments.clone(), matches!(decisions.lead(), Some(Lead::Amendment(_))));
     let (unfolded, folded) = (RwSignal::new(false), amendments.len().saturating_sub(MAX_UNFOLDED));
     let item = |(nth, Amendment { version, title, summary, by, at, .. }): (usize, Amendment)| {
         let (is_old, has_words) = (nth >= MAX_UNFOLDED, !summary.is_empty() && (nth > 0 || !leads));
@@ -148,9 +193,9 @@ fn amendment_list(team: &str, number: i32, standing: &Standing) -> AnyView {
         .into_any()
     };
     let items: Vec<AnyView> = amendments.into_iter().enumerate().map(item).collect();
-    let first = standing.first.as_ref().map(|&FirstDecision { at, imported, .. }| {
+    let first = decisions.first.as_ref().map(|&FirstDecision { at, imported, .. }| {
         let when = if imported {
-            standing.imported.as_ref().and_then(ImportFacts::short_date).into_any()
+            decisions.imported.as_ref().and_then(ImportFacts::short_date).into_any()
         } else {
             view! { <Timestamp at/> }.into_any()
         };

@@ -4,7 +4,7 @@ use api::designs::{ArchiveDesign, GetDesign, ListBacklinks};
 use api::proposals::GetOutline;
 use api::standing::GetStanding;
 use leptos::prelude::*;
-use model::decision::Standing;
+use model::decision::Decisions;
 use model::design::{Backlink, DesignPage};
 use model::error::Result;
 use model::page::Page;
@@ -14,13 +14,14 @@ use model::role::Permission;
 use super::backlinks::Backlinks;
 use super::correct_dialog::{CorrectDialog, may_correct};
 use super::decision::DecisionCard;
+use super::decision::end::end_view;
 use super::delete_dialog::DeleteDialog;
 use super::dependents::Dependents;
 use super::details::{PANEL_ID, panel};
 use super::fields::FieldPanels;
 use super::pull_requests::pull_request_list;
 use super::side::origin_facts;
-use super::state_dialog::{StateDialog, allowed_states};
+use super::steps::Steps;
 use super::{notes, readers};
 use crate::backend;
 use crate::components::{Call, CallError, CallForm, ErrorView, Icon, Refetchable, Skeleton, WatchButton, focus_first, focus_id};
@@ -41,7 +42,7 @@ struct MoreFacts {
     headings: Vec<String>,
     backlinks: Page<Backlink>,
     /// Who rejected or deferred the design.
-    standing: Standing,
+    decisions: Decisions,
 }
 
 async fn load(team: String, number: i32, is_open: bool) -> Result<Option<Facts>> {
@@ -52,8 +53,8 @@ async fn load(team: String, number: i32, is_open: bool) -> Result<Option<Facts>>
     let outline = backend::call(GetOutline { proposal, from: None, to: ComparisonSide::Live }).await?;
     let headings = outline.into_iter().filter(|entry| entry.level > 0).map(|entry| entry.heading).collect();
     let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
-    let standing = backend::call(GetStanding { team, number }).await?;
-    Ok(Some(Facts { design, more: Some(MoreFacts { headings, backlinks, standing }) }))
+    let decisions = backend::call(GetStanding { team, number }).await?;
+    Ok(Some(Facts { design, more: Some(MoreFacts { headings, backlinks, decisions }) }))
 }
 
 #[component]
@@ -81,7 +82,7 @@ pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, deleting: R
         facts.refetch();
         changed.run(());
     });
-    let dialogs = [RwSignal::default(), RwSignal::default(), deleting];
+    let dialogs = [RwSignal::default(), deleting];
     facts.refetch_when(deleting);
     let around = move || facts.get().map(|facts| notices_and_dialogs(team.get_value(), facts, dialogs, changed));
     let content = move || match facts.get() {
@@ -96,29 +97,31 @@ pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, deleting: R
 fn notices_and_dialogs(
     team: String,
     Facts { design, more }: Facts,
-    [changing_state, correcting, deleting]: [RwSignal<bool>; 3],
+    [correcting, deleting]: [RwSignal<bool>; 2],
     changed: Callback<()>,
 ) -> AnyView {
-    let (number, choices) = (design.number, allowed_states(&design));
+    let (number, steps) = (design.number, Steps::new(&design));
     let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
     // The page itself says that the design is archived.
     let notes = notes(&team, &DesignPage { archived: false, ..design.clone() }, &[]);
-    let state = (!choices.is_empty()).then(|| view! { <StateDialog open=changing_state team=team.clone() number choices changed/> });
+    let end = end_view(&team, number, &design.standing, "", steps.reinstate);
+    let end = end.map(|end| view! { <section class="decision-card" aria-label="End">{end}</section> });
+    let state = steps.dialogs(&team, &design, &[], &[], changed);
     let correct = may_correct(&design).then(|| view! { <CorrectDialog open=correcting team=team.clone() number/> });
     let dependents = more.map(|more| Dependents::of(&team, &design, &more.backlinks));
     let delete = dependents
         .filter(|_| may_delete(&design))
         .map(|dependents| view! { <DeleteDialog open=deleting team number title=design.title dependents/> });
-    view! { {requests} {notes} {state} {correct} {delete} }.into_any()
+    view! { {requests} {end} {notes} {state} {correct} {delete} }.into_any()
 }
 
-fn sections(team: String, design: DesignPage, more: MoreFacts, dialogs: [RwSignal<bool>; 3], changed: Callback<()>) -> AnyView {
-    let MoreFacts { headings, backlinks, standing } = more;
+fn sections(team: String, design: DesignPage, more: MoreFacts, dialogs: [RwSignal<bool>; 2], changed: Callback<()>) -> AnyView {
+    let MoreFacts { headings, backlinks, decisions } = more;
     let (number, history) = (design.number, links::history(&team, design.number));
     let watch = design.proposals.first().filter(|first| first.state.is_open()).map(|first| first.id);
     let (origin, pull_requests) = (design.origin.as_ref().map(origin_facts), pull_request_list(&design.pull_requests));
     let actions = actions(team.clone(), &design, dialogs, changed);
-    let decision = view! { <DecisionCard team=team.clone() number standing changed moved=false/> }.into_any();
+    let decision = view! { <DecisionCard team=team.clone() number decisions changed moved=false/> }.into_any();
     view! {
         {decision}
         <section class="facts-list" aria-label="This design">
@@ -136,18 +139,12 @@ fn sections(team: String, design: DesignPage, more: MoreFacts, dialogs: [RwSigna
     .into_any()
 }
 
-fn actions(
-    team: String,
-    design: &DesignPage,
-    [changing_state, correcting, deleting]: [RwSignal<bool>; 3],
-    changed: Callback<()>,
-) -> AnyView {
+fn actions(team: String, design: &DesignPage, [correcting, deleting]: [RwSignal<bool>; 2], changed: Callback<()>) -> AnyView {
     let (number, archived, archive) = (design.number, design.archived, Call::<ArchiveDesign>::new());
     on_success(archive.value().into(), move |()| changed.run(()));
     let opener = |class: &'static str, label: &'static str, open: RwSignal<bool>| {
         view! { <button type="button" class=class on:click=move |_| open.set(true)>{label}</button> }
     };
-    let state = (!allowed_states(design).is_empty()).then(|| opener("button compact", "Change state…", changing_state));
     let correct = may_correct(design).then(|| opener("button compact", "Correct the import…", correcting));
     let delete = may_delete(design).then(|| opener("button compact danger", "Delete…", deleting));
     let form = design.role.may(Permission::Administer).then(|| {
@@ -160,7 +157,7 @@ fn actions(
             </CallForm>
         }
     });
-    view! { <div class="line">{state} {correct} {form} {delete}</div> <CallError of=archive.value()/> }.into_any()
+    view! { <div class="line">{correct} {form} {delete}</div> <CallError of=archive.value()/> }.into_any()
 }
 
 fn may_delete(design: &DesignPage) -> bool {

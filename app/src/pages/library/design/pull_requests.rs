@@ -1,13 +1,11 @@
 //! The pull requests that name the design.
 
-use api::designs::ChangeDesignState;
 use leptos::prelude::*;
-use model::design::{DesignPage, DesignState};
+use model::design::DesignPage;
 use model::pull_request::{PullRequest, PullRequestState, are_merged};
 
-use super::state_dialog::allowed_states;
-use crate::components::{Badge, Call, CallError, CallForm, Icon, Notice, SubmitButton, Tone};
-use crate::pages::signing_in::auth::on_success;
+use super::steps::{Steps, step_button};
+use crate::components::{Badge, Icon, Notice, Tone};
 
 /// More names than these would push the text down.
 const MAX_IN_LINE: usize = 3;
@@ -48,23 +46,9 @@ pub fn pull_request_line(all: &[PullRequest]) -> Option<AnyView> {
 }
 
 /// Offers to mark the design as implemented once its code is merged.
-pub(super) fn offer_to_mark(team: &str, design: &DesignPage, changed: Callback<()>) -> Option<AnyView> {
-    if !are_merged(&design.pull_requests) || !allowed_states(design).contains(&DesignState::Implemented) {
-        return None;
-    }
-    let (mark, team, number) = (Call::<ChangeDesignState>::new(), team.to_owned(), design.number.to_string());
-    on_success(mark.value().into(), move |()| changed.run(()));
-    let offer = view! {
-        <Notice>
-            "The last pull request for this design is merged."
-            <CallForm to=mark class="line">
-                <input type="hidden" name="team" value=team/>
-                <input type="hidden" name="number" value=number/>
-                <input type="hidden" name="state" value="implemented"/>
-                <SubmitButton pending=mark.pending() class="compact">"Mark as implemented"</SubmitButton>
-            </CallForm>
-            <CallError of=mark.value()/>
-        </Notice>
-    };
-    Some(offer.into_any())
+pub(super) fn offer_to_mark(design: &DesignPage, steps: Steps) -> Option<AnyView> {
+    // The card asks about an amendment of a built design, whose pull requests may be those of the earlier version.
+    let step = steps.mark_built.filter(|_| are_merged(&design.pull_requests) && design.standing.built.is_none());
+    let button = step_button("Mark as implemented…", step)?;
+    Some(view! { <Notice>"The last pull request for this design is merged." <div class="line">{button}</div></Notice> }.into_any())
 }

@@ -1,86 +1,60 @@
-//! The dialog that changes a design's lifecycle state.
+//! The dialog that takes back a design's end, or its being implemented.
 
 use api::designs::ChangeDesignState;
 use leptos::prelude::*;
-use model::design::{DesignPage, DesignState};
-use model::lifecycle::transitions;
+use model::design::DesignState;
 
-use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
+use crate::components::{Call, CallForm, Dialog, DialogActions, FieldDraft, close_on_success};
 
-/// Returns the states that the user may move the design to, or none if it is archived.
-pub(super) fn allowed_states(design: &DesignPage) -> Vec<DesignState> {
-    let steps =
-        transitions(design.state, design.version > 0).iter().filter(|(_, permission)| !design.archived && design.role.may(*permission));
-    steps.map(|(state, _)| *state).collect()
-}
-
-/// `choices` must not be empty.
 #[component]
 pub(super) fn StateDialog(
     open: RwSignal<bool>,
     team: String,
     number: i32,
-    choices: Vec<DesignState>,
+    /// The state to go back to.
+    state: DesignState,
+    is_ended: bool,
     changed: Callback<()>,
 ) -> impl IntoView {
-    let change = Call::<ChangeDesignState>::new();
-    let reason = FieldDraft::new(format!("state {number}"), String::new());
-    Effect::new(move |_| {
-        if matches!(change.value().get(), Some(Ok(()))) {
-            reason.discard();
-            open.set(false);
-            changed.run(());
-        }
+    let (change, reason) = (Call::<ChangeDesignState>::new(), FieldDraft::new(format!("state {number}"), String::new()));
+    let done = Callback::new(move |()| {
+        reason.discard();
+        changed.run(());
     });
-    let chosen = RwSignal::new(choices.first().copied());
-    let option = |state: DesignState| view! { <option value=state.as_str()>{state_description(state)}</option> };
-    let built = move || chosen.get() == Some(DesignState::Implemented);
+    close_on_success(change.value(), open, done);
+    let (title, label, hint) = if is_ended {
+        ("Reinstate this design", "Reinstate", "The design holds again. Its proposals and follow-ups go on where they stopped.")
+    } else {
+        ("Mark as not implemented", "Mark as not implemented", "The design stays accepted.")
+    };
     view! {
-        <Dialog open title="Change state">
+        <Dialog open title>
             <CallForm to=change class="stack">
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="number" value=number.to_string()/>
-                <label class="field">
-                    <span class="label">"New state"</span>
-                    <select class="input" name="state" on:change:target=move |event| chosen.set(event.target().value().parse().ok())>
-                        {choices.into_iter().map(option).collect_view()}
-                    </select>
-                </label>
-                <Show when=move || chosen.get() == Some(DesignState::Superseded)>
-                    <label class="field">
-                        <span class="label">"Number of the design that replaces it"</span>
-                        <input class="input" name="successor" type="number" min="1" required=true placeholder="12"/>
-                        <span class="hint">"12 for D-12. It must be accepted; the two will link to each other."</span>
-                    </label>
-                </Show>
-                <label class="field">
-                    <span class="label">"Reason" {move || built().then(|| view! { <span class="muted">" (optional)"</span> })}</span>
-                    <textarea
-                        class="input"
-                        name="reason"
-                        required=move || !built()
-                        maxlength="10000"
-                        prop:value=reason.text
-                        on:input=move |event| reason.on_input(event)
-                    ></textarea>
-                    <span class="hint">"Saved in the history. Pipelines that depend on this design use its state."</span>
-                </label>
-                <CallError of=change.value()/>
-                <div class="actions">
-                    <SubmitButton pending=change.pending()>"Change state"</SubmitButton>
-                </div>
+                <input type="hidden" name="state" value=state.as_str()/>
+                {reason_field(reason, hint.into())}
+                <DialogActions open pending=change.pending() of=change.value() label/>
             </CallForm>
         </Dialog>
     }
     .into_any()
 }
 
-fn state_description(state: DesignState) -> &'static str {
-    match state {
-        DesignState::Proposed => "Draft: to be decided again",
-        DesignState::Accepted => "Accepted: agreed, but not built yet",
-        DesignState::Implemented => "Implemented: built as accepted",
-        DesignState::Superseded => "Superseded: replaced by another design",
-        DesignState::Withdrawn => "Withdrawn: no longer planned",
+pub(super) fn reason_field(reason: FieldDraft, hint: String) -> AnyView {
+    view! {
+        <label class="field">
+            <span class="label">"Why?"</span>
+            <textarea
+                class="input short"
+                name="reason"
+                required=true
+                maxlength="10000"
+                prop:value=reason.text
+                on:input=move |event| reason.on_input(event)
+            ></textarea>
+        </label>
+        <p class="muted small">{hint}</p>
     }
+    .into_any()
 }

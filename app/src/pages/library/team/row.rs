@@ -2,15 +2,14 @@
 
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::listing::{ListedRow, RowNote, RowStatus, When, Words};
+use model::listing::{ListedRow, RowNote, When, Words};
 
-use crate::components::{DesignBadge, Icon, Row, RowTime, StatusBadge, author_mark};
+use crate::components::{Icon, Row, RowTime, StageBadge, author_mark};
 
 pub(super) fn listed_row(row: ListedRow) -> AnyView {
-    let ListedRow { link, author, title, from, is_restricted, line, notes, status, when, .. } = row;
-    let (mark, status) = match status {
-        Some(RowStatus::Design(state)) => (author_mark(author), view! { <DesignBadge state/> }.into_any()),
-        Some(RowStatus::Proposal(status)) => (author_mark(author), view! { <StatusBadge status/> }.into_any()),
+    let ListedRow { link, author, title, from, is_restricted, line, notes, stage, when, .. } = row;
+    let (mark, status) = match stage {
+        Some(stage) => (author_mark(author), view! { <StageBadge stage/> }.into_any()),
         None => (view! { <Icon name="message-square"/> }.into_any(), ().into_any()),
     };
     let lock = is_restricted.then(|| view! { <span role="img" aria-label="Restricted" title="Restricted"><Icon name="lock"/></span> });

@@ -64,7 +64,7 @@ fn set_filters(ListQuery { filter, status, .. }: &ListQuery) -> AnyView {
         ("label", filter.label.as_ref().map(|label| format!("#{label}"))),
         ("overdue", filter.overdue.then(|| "Re-check overdue".to_owned())),
         ("archived", filter.archived.then(|| "Archived".to_owned())),
-        ("state", filter.state.map(|state| state.label().replace("Draft", "Not merged"))),
+        ("state", filter.state.map(|state| format!("State: {}", state.as_str()))),
         ("proposal", filter.proposal.map(|state| proposal(state).to_owned())),
     ];
     let chip = |(name, label): (&'static str, Option<String>)| {

@@ -9,7 +9,7 @@ use model::ids::ProposalId;
 use model::invisible::spell_out;
 
 use super::done::{DoneButton, LastDone};
-use crate::components::{Call, CallForm, Row, RowTime, StatusBadge, Toasts, author_mark};
+use crate::components::{Call, CallForm, Row, RowTime, StageBadge, Toasts, author_mark};
 use crate::pages::frame::MergeWanted;
 
 #[component]
@@ -29,7 +29,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
         </span>
     }
     .into_any();
-    let status = (move || view! { <StatusBadge status=row.with(|row| row.status.shown(row.awaited))/> }).into_any();
+    let status = (move || view! { <StageBadge stage=row.with(|row| row.stage)/> }).into_any();
     let actions = view! {
         {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
         {move || action.get().map(|action| action_button(action, proposal, row))}

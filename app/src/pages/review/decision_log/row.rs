@@ -1,18 +1,13 @@
 //! One decision in the list.
 
 use leptos::prelude::*;
-use model::decision_log::{DecisionRow, Outcome};
-use model::status::Status;
+use model::decision_log::DecisionRow;
 
-use crate::components::{DesignBadge, Row, RowTime, StatusBadge, author_mark};
+use crate::components::{Row, RowTime, StageBadge, author_mark};
 
 pub(super) fn decision_row(row: DecisionRow) -> AnyView {
-    let DecisionRow { link, title_html, from_html, author, summary_html, risks, outcome, state, at, dated, .. } = row;
-    let status = match outcome {
-        Outcome::Accepted => view! { <DesignBadge state/> }.into_any(),
-        Outcome::Rejected => view! { <StatusBadge status=Status::Rejected/> }.into_any(),
-        Outcome::Deferred => view! { <StatusBadge status=Status::Deferred/> }.into_any(),
-    };
+    let DecisionRow { link, title_html, from_html, author, summary_html, risks, stage, at, dated, .. } = row;
+    let status = view! { <StageBadge stage/> }.into_any();
     let marked = |html: String| view! { <span inner_html=html></span> }.into_any();
     let risks = (risks != 0).then(|| if risks == 1 { "1 risk".to_owned() } else { format!("{risks} risks") });
     let risks = risks.map(|risks| view! { " " <span class="risk-count">{risks}</span> });

@@ -21,7 +21,7 @@ use self::text_menu::{TextMenu, has_text_menu};
 use self::title::PageTitle;
 use super::context::ProposalPageContext;
 use super::part::{LazyPart, PagePart};
-use crate::components::{Badge, DesignBadge, Icon, Menu, ShareButton, SharePopover, StatusBadge, StatusLine, Tone, focus_first};
+use crate::components::{Badge, Icon, Menu, ShareButton, SharePopover, StageBadge, StatusLine, Tone, focus_first};
 use crate::pages::frame::DrawerButtons;
 use crate::pages::links;
 
@@ -90,12 +90,8 @@ fn Breadcrumbs() -> impl IntoView {
 #[component]
 fn Status() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
-    let status =
-        Memo::new(move |_| page.with(|page| (page.retired.filter(|_| page.is_design()), page.status().shown(!page.awaited.is_empty()))));
-    let badge = move || match status.get() {
-        (Some(state), _) => view! { <DesignBadge state/> }.into_any(),
-        (None, status) => view! { <StatusBadge status/> }.into_any(),
-    };
+    let stage = Memo::new(move |_| page.with(model::proposal::ProposalPage::stage));
+    let badge = move || view! { <StageBadge stage=stage.get()/> };
     view! {
         <button type="button" class="bar-status" popovertarget="checks" title="Status and reviewers" data-command="Status and reviewers">
             {badge}

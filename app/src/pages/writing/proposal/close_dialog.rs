@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
-use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
+use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, RadioChoice, SubmitButton};
 
 #[component]
 pub(crate) fn CloseDialog() -> impl IntoView {
@@ -20,33 +20,29 @@ pub(crate) fn CloseDialog() -> impl IntoView {
             ctx.refresh();
         }
     });
-    let closed_as = RwSignal::new("rejected".to_owned());
-    let verb = move || match closed_as.get().as_str() {
+    let closed_as = RwSignal::new(Some("rejected"));
+    let verb = move || match closed_as.get().unwrap_or_default() {
         _ if !ctx.is_design.get() => "Close proposal",
         "rejected" => "Reject",
         "deferred" => "Defer",
         _ => "Close design",
     };
-    let title = Signal::derive(move || if ctx.is_design.get() { "Reject this design" } else { "Close this proposal" }.to_owned());
+    let title = Signal::derive(move || if ctx.is_design.get() { "End this design" } else { "Close this proposal" }.to_owned());
     view! {
         <Dialog open title>
             <CallForm to=close class="stack">
                 <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
-                <p>"The text becomes read-only. Nothing is deleted, and it can be reopened."</p>
                 <Show when=move || ctx.is_design.get()>
-                    <label class="field">
-                        <span class="label">"Decision"</span>
-                        <select class="input" name="closed_as" on:change:target=move |event| closed_as.set(event.target().value())>
-                            <option value="rejected">"Rejected: we will not do this"</option>
-                            <option value="deferred">"Deferred: not now"</option>
-                            <option value="">"None: just close it"</option>
-                        </select>
-                    </label>
+                    <div role="radiogroup" aria-label="How it ends">
+                        <RadioChoice name="closed_as" value="rejected" label="We reject it" chosen=closed_as/>
+                        <RadioChoice name="closed_as" value="deferred" label="We defer it" chosen=closed_as/>
+                        <RadioChoice name="closed_as" value="" label="We close it without a decision" chosen=closed_as/>
+                    </div>
                 </Show>
                 <label class="field">
-                    <span class="label">"Reason"</span>
+                    <span class="label">"Why?"</span>
                     <textarea
-                        class="input"
+                        class="input short"
                         name="reason"
                         required=true
                         maxlength="2000"
@@ -54,8 +50,10 @@ pub(crate) fn CloseDialog() -> impl IntoView {
                         on:input=move |event| reason.on_input(event)
                     ></textarea>
                 </label>
+                <p class="muted small">"The text becomes read-only. Nothing is deleted, and it can be reopened."</p>
                 <CallError of=close.value()/>
                 <div class="actions">
+                    <button type="button" class="button quiet" on:click=move |_| open.set(false)>"Cancel"</button>
                     <SubmitButton pending=close.pending() class="danger">{verb}</SubmitButton>
                 </div>
             </CallForm>

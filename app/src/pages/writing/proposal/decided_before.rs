@@ -7,7 +7,7 @@ use model::search::EarlierDecision;
 
 use super::context::ProposalPageContext;
 use crate::backend;
-use crate::components::{Badge, DesignBadge, Icon, Refetchable};
+use crate::components::{Icon, Refetchable, StageBadge};
 use crate::pages::links;
 
 /// Fetched after the page is shown, and again whenever typing pauses or the title changes.
@@ -106,20 +106,16 @@ fn search_link(is_hovered: RwSignal<bool>, has_focus: RwSignal<bool>) -> AnyView
 
 /// Leaves out the score, which changes with every word typed.
 fn row_key(design: &EarlierDecision) -> String {
-    [design.link.as_str(), &design.title, design.today.as_ref().unwrap_or(&design.decision), design.state.as_str()].join("\n")
+    [design.link.as_str(), &design.title, &design.line, design.standing.stage().label()].join("\n")
 }
 
-fn row(EarlierDecision { number, title, state, closed_as, decision, today, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
-    let badge = match closed_as {
-        Some(closed_as) => view! { <Badge dotted=true text=closed_as.label()/> }.into_any(),
-        None => view! { <DesignBadge state/> }.into_any(),
-    };
-    let (title, decision) = (spell_out(&title), spell_out(&today.unwrap_or(decision)));
+fn row(EarlierDecision { number, title, standing, line, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
+    let (title, decision) = (spell_out(&title), spell_out(&line));
     let tooltip = format!("D-{number} {title}\n{decision}");
     view! {
         <li>
             <a class="open" href=link target="_blank" rel="noopener" title=tooltip>{title} <span class="aside">" (opens in a new tab)"</span></a>
-            {badge}
+            <StageBadge stage=standing.stage()/>
             <span class="year">{(!is_undated).then(|| at.year())}</span>
             <p>{decision}</p>
         </li>

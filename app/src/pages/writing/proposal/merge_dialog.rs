@@ -1,5 +1,6 @@
 //! The merge dialog: who approved, what was decided, and what becomes of the points.
 
+mod built;
 mod point_row;
 mod points;
 mod sorting;
@@ -21,6 +22,7 @@ use model::proposal::{MergeResult, ProposalPage};
 use model::review::{ReviewBoard, ReviewStatus, Verdict};
 use model::sentence::list_names;
 
+use self::built::{BUILT, BuiltQuestion};
 use self::points::MergePoints;
 use self::sorting::Sorting;
 use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
@@ -40,6 +42,8 @@ use crate::routes::proposal_parts;
 struct MergeForm {
     summary: FieldDraft,
     today: SummaryAnswer,
+    /// The answer to "Is this amendment built too?".
+    built: RwSignal<Option<&'static str>>,
     sorting: Sorting,
     merge: Call<MergeProposal>,
     apart: Call<MergeRevisionOnly>,
@@ -53,7 +57,7 @@ impl MergeForm {
         let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), why);
         let earlier = Signal::derive(move || sorting.offered.with(|offered| offered.as_ref()?.summary.clone()));
         let today = SummaryAnswer::new(&ctx.margin.proposal.to_string(), earlier);
-        let form = Self { summary, today, sorting, merge: Call::new(), apart: Call::new() };
+        let form = Self { summary, today, built: RwSignal::new(None), sorting, merge: Call::new(), apart: Call::new() };
         let (ctx, on_merged) = (*ctx, open_design(&form));
         Effect::new(move |_| match form.merge.value().get() {
             Some(Ok(merged)) => on_merged.run(merged),
@@ -85,7 +89,8 @@ impl MergeForm {
             return reveal_first(".merge-points .unsorted .segments > button".into());
         };
         let (retire, answers) = (self.sorting.retired.get(), Some(listed_answers(&ctx.margin)));
-        let request = MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, answers };
+        let built = self.built.get() == Some(BUILT);
+        let request = MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers };
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
             self.apart.send(&request);
         } else if is_blocked {
@@ -140,6 +145,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
                 <Show when=move || !is_first.get() && loaded.with(Option::is_some)><SummaryQuestion answer=form.today/></Show>
+                <Show when=move || loaded.with(|choices| choices.as_ref().is_some_and(|choices| choices.asks_built))><BuiltQuestion chosen=form.built/></Show>
                 <MergePoints sorting=form.sorting/>
                 <UnsentAnswers with_private=false/>
                 <FailedActsWarning/>

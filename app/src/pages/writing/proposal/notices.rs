@@ -2,6 +2,7 @@
 
 use crate::components::Avatar;
 use leptos::prelude::*;
+use model::design::DesignState;
 use model::invisible::spell_out;
 use model::next_step::Byline;
 use model::proposal::view::Reading;
@@ -52,7 +53,7 @@ fn BylineView() -> impl IntoView {
 #[component]
 fn LookRequest() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
-    page.with_untracked(|page| page.look_from.clone().filter(|_| !page.asked)).map(|by| {
+    page.with_untracked(|page| page.look_from.clone().filter(|_| !page.asked && !page.is_paused())).map(|by| {
         let asks = format!("{} asks you to take a look", spell_out(&by.name));
         view! { <section class="request-note" aria-label="Request"><Avatar person=by/><p class="small"><strong>{asks}</strong></p></section> }
     })
@@ -115,6 +116,10 @@ fn status_messages(page: &ProposalPage) -> Vec<String> {
     let mut sentences = Vec::new();
     if page.archived && page.state != ProposalState::Closed {
         sentences.push(ARCHIVED.into());
+    }
+    if let Some(ended) = page.retired.filter(|_| !page.is_design()).map(DesignState::as_str) {
+        let paused = if page.is_paused() { ", so this proposal is paused. An admin can reinstate the design" } else { "" };
+        sentences.push(format!("The design is {ended}{paused}."));
     }
     if let Some(holder) = page.held_by.as_ref().filter(|_| page.state == ProposalState::InReview) {
         sentences.push(format!("{} put the text on hold. No one can edit until it is released or merged.", holder.name));

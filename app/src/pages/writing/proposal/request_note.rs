@@ -24,7 +24,7 @@ pub(super) fn RequestCard(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoV
     };
     let request = Memo::new(move |_| {
         board.with(|board| {
-            let board = board.as_ref()?;
+            let board = board.as_ref().filter(|_| !ctx.page.with(model::proposal::ProposalPage::is_paused))?;
             let request = board.request.clone().filter(|request| request.by.id != Some(me) && is_about(request.revision))?;
             let is_awaited = board.reviewers.iter().any(|one| one.awaited && one.person.id == Some(me));
             let due = board.due.as_ref().filter(|_| is_awaited).map(|due| format!(" · due {}", due.words));

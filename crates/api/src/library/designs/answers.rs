@@ -13,6 +13,7 @@ use uuid::Uuid;
 use super::imported::ImportedDesign;
 use crate::rest::{ToSchema, all, enums};
 use crate::reviews::answers::GateState;
+use crate::standing::brief::StandingItem;
 
 /// What listing a team's designs in REST comes to.
 #[derive(Clone, Serialize, Deserialize)]
@@ -70,6 +71,7 @@ impl From<DesignSummary> for DesignItem {
         Self {
             number: summary.number,
             title: summary.title,
+            standing: summary.standing.into(),
             state: summary.state.as_str(),
             closed_as: summary.closed_as.map(ClosedAs::as_str),
             closed: summary.state == model::design::DesignState::Proposed && summary.proposal.is_none(),
@@ -95,6 +97,7 @@ pub struct DesignItem {
     number: i32,
     /// The design's title.
     title: String,
+    standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
     /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.

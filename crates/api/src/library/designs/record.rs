@@ -12,7 +12,8 @@ use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
 use crate::rest::{PersonRef, ToSchema, all, enums};
 use crate::reviews::answers::GateState;
-use crate::standing::answers::{RiskItem, SummaryItem};
+use crate::standing::answers::{CorrectionItem, RiskItem, SummaryItem};
+use crate::standing::brief::StandingItem;
 use crate::teams::answers::{MergeRules, OwnerItem};
 use crate::texts::InvisibleCharacters;
 
@@ -21,6 +22,7 @@ use crate::texts::InvisibleCharacters;
 pub struct DesignDetails {
     number: i32,
     title: String,
+    standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
     /// The latest accepted version, or 0 if there is none.
@@ -45,12 +47,14 @@ pub struct DesignDetails {
 impl From<(DesignPage, Vec<InvisibleCharacters>)> for DesignDetails {
     fn from((page, invisible): (DesignPage, Vec<InvisibleCharacters>)) -> Self {
         let checklist = page.kind.map(String::from);
-        let DesignPage { number, title, state, version, owner, labels, archived, readers, policy, owners, pull_requests, .. } = page;
+        let DesignPage { number, title, state, version, owner, labels, archived, readers, policy, owners, pull_requests, standing, .. } =
+            page;
         let (owners, pull_requests) = (all(owners), all(pull_requests));
         let (state, restricted, rules) = (state.as_str(), readers.is_some(), policy.policy.into());
         Self {
             number,
             title,
+            standing: standing.into(),
             state,
             version,
             owner: owner.into(),
@@ -124,6 +128,9 @@ pub struct DecisionItem {
 pub struct DecisionRecord {
     version: i32,
     title: String,
+    standing: StandingItem,
+    /// The corrections that have led to `summary` and `current_summary`, newest first.
+    corrections: Vec<CorrectionItem>,
     /// What was decided and why, if the merge said so.
     summary: Option<String>,
     /// The number of the merged proposal.
@@ -161,7 +168,8 @@ impl From<Decision> for DecisionRecord {
     fn from(decision: Decision) -> Self {
         let (pictures, pictures_hash) = (decision.pictures.clone(), decision.pictures_hash.clone());
         let current_summary = decision.current_summary.clone().map(Into::into);
-        let awaited = all(decision.awaited.clone());
+        let (awaited, corrections, standing) =
+            (all(decision.awaited.clone()), all(decision.corrections.clone()), decision.standing.clone().into());
         let accepted_risks = all(decision.accepted_risks.clone());
         let imported = decision.imported.as_ref().map(model::origin::Origin::place);
         let Decision { version, title, summary, proposal, revision, content_hash, authors, votes, gate, risks, outcomes, by, at, .. } =
@@ -177,6 +185,8 @@ impl From<Decision> for DecisionRecord {
         };
         let (authors, votes, open_threads) = (all(authors), all(votes), risks.into_iter().map(open).collect());
         Self {
+            standing,
+            corrections,
             awaited,
             version,
             title,
@@ -281,6 +291,7 @@ pub struct LoggedDecision {
     design: i32,
     /// The design's title.
     title: String,
+    standing: StandingItem,
     /// The proposal's number.
     proposal: i32,
     /// Null unless it was accepted.
@@ -299,7 +310,18 @@ pub struct LoggedDecision {
 }
 
 impl From<LogEntry> for LoggedDecision {
-    fn from(LogEntry { design, title, proposal, version, outcome, summary, by, at, imported, .. }: LogEntry) -> Self {
-        Self { design, title, proposal, version, outcome, summary, by: by.name, at, imported: imported.map(Into::into) }
+    fn from(LogEntry { design, title, proposal, version, outcome, summary, by, at, imported, standing, .. }: LogEntry) -> Self {
+        Self {
+            design,
+            title,
+            standing: standing.into(),
+            proposal,
+            version,
+            outcome,
+            summary,
+            by: by.name,
+            at,
+            imported: imported.map(Into::into),
+        }
     }
 }

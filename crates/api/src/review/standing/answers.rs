@@ -1,17 +1,19 @@
 //! The body of the REST answer. Clients rely on it, so fields may only be added.
 
-use model::decision::{Amendment, FirstDecision, Lead, Refusal, Retirement, Risk, Standing, Summary};
+use model::decision::{Amendment, Correction, Decisions, FirstDecision, Lead, Refusal, Retirement, Risk, Summary};
 use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::StandingAndState;
+use super::brief::StandingItem;
 use crate::designs::record::FollowUpItem;
 use crate::rest::{ToSchema, all, enums};
 
 /// What holds today for a design. All words are plain text.
 #[derive(Serialize, ToSchema)]
 pub struct DesignStanding {
+    standing: StandingItem,
     title: String,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
@@ -39,14 +41,15 @@ pub struct DesignStanding {
 }
 
 impl From<StandingAndState> for DesignStanding {
-    fn from(StandingAndState { standing, title, state, state_reason, lifecycle, archived }: StandingAndState) -> Self {
-        let (current_summary, earlier_summary) = match standing.lead() {
+    fn from(StandingAndState { decisions, title, state, state_reason, lifecycle, archived }: StandingAndState) -> Self {
+        let (current_summary, earlier_summary) = match decisions.lead() {
             Some(Lead::Summary(summary)) => (Some(summary.clone().into()), None),
-            Some(Lead::Amendment(_)) => (None, standing.summary.clone().map(Into::into)),
+            Some(Lead::Amendment(_)) => (None, decisions.summary.clone().map(Into::into)),
             Some(Lead::First(_)) | None => (None, None),
         };
-        let Standing { first, refusal, risks, follow_ups, amendments, .. } = standing;
+        let Decisions { standing, first, refusal, risks, follow_ups, amendments, .. } = decisions;
         Self {
+            standing: standing.into(),
             title,
             state: state.as_str(),
             state_reason,
@@ -174,5 +177,23 @@ pub struct SummaryItem {
 impl From<Summary> for SummaryItem {
     fn from(Summary { version, words, by, confirmed_by, at }: Summary) -> Self {
         Self { words, version, by: by.signature(), confirmed_by: confirmed_by.map(|person| person.signature()), at }
+    }
+}
+
+/// A correction of a summary.
+#[derive(Serialize, ToSchema)]
+pub struct CorrectionItem {
+    /// The words before the correction.
+    earlier: String,
+    words: String,
+    /// The name of the person who corrected the words.
+    by: String,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl From<Correction> for CorrectionItem {
+    fn from(Correction { earlier, words, by, at, .. }: Correction) -> Self {
+        Self { earlier, words, by: by.signature(), at }
     }
 }

@@ -54,6 +54,9 @@ pub struct ProposalDetails {
     /// `draft`, `in_review`, `changes_requested`, `ready`, `accepted`, `rejected`, `deferred` or `closed`.
     #[schema(value_type = String)]
     pub status: Status,
+    /// Whether it is open while its design is superseded or withdrawn. It then asks nothing of anybody, and cannot be merged.
+    #[serde(default)]
+    pub paused: bool,
     /// The asked reviewers whose verdict is still awaited. `status` is `ready` once the gate is met, also while there are some.
     #[serde(default)]
     pub awaited: Vec<PersonRef>,
@@ -85,6 +88,7 @@ impl ProposalDetails {
         let revision = |RevisionSummary { number, title, by, at, .. }| RevisionItem { number, title, by: PersonRef::from(by), at };
         Self {
             status: page.status(),
+            paused: page.is_paused(),
             awaited: page.awaited.into_iter().map(PersonRef::from).collect(),
             id: page.id.0,
             number: page.number,

@@ -64,7 +64,7 @@ pub struct OpenProposal {
     pub design: Uuid,
 }
 
-/// Lists the proposals in this state of the designs that `viewer` can read.
+/// Lists the proposals in this state of the designs that `viewer` can read, without paused ones.
 pub async fn list_proposals_in(
     db: impl PgExecutor<'_>,
     team: TeamId,
@@ -77,7 +77,7 @@ pub async fn list_proposals_in(
         select proposals.id, proposals.design
         from proposals
         join designs on designs.id = proposals.design
-        where designs.team = $1 and readable(designs, $2) and proposals.state = $3
+        where designs.team = $1 and readable(designs, $2) and proposals.state = $3 and designs.state not in ('superseded', 'withdrawn')
         ",
         team.0,
         viewer.0,

@@ -21,14 +21,11 @@ with matching as (
             else import_facts(designs) -> 'authors' @> jsonb_build_array(jsonb_build_object('id', $2::uuid))
         end)
         and (not $9 or review_by < (select ($10::timestamptz at time zone usable_zone(time_zone))::date from teams where id = $1))
-        -- $12 are the designs with an open proposal of the status $11. The cases mirror `model::listing::RowStatus`.
+        -- $12 are the designs with an open proposal of the status $11. The cases mirror `model::standing::Standing::stage`.
         and ($11::text is null or id in (select unnest($12::uuid[])) or $11 in ('accepted', 'rejected', 'superseded') and $11 = case
             when state in ('accepted', 'implemented') then 'accepted'
-            when version > 0 then 'superseded'
-            when exists (select from proposals where design = designs.id and proposals.state in ('draft', 'in_review'))
-                then case when state <> 'proposed' then 'superseded' end
-            when state = 'proposed' or exists (select from proposals where design = designs.id and closed_as is not null) then 'rejected'
-            else 'superseded'
+            when state <> 'proposed' then 'superseded'
+            when not exists (select from proposals where design = designs.id and proposals.state in ('draft', 'in_review')) then 'rejected'
         end)
 )
 select id as "id!", number as "number!", active_at as "active_at!", title as "title!", (select count(*) from matching) as "total!"

@@ -2,11 +2,12 @@
 
 use model::design::DesignCard;
 use model::ids::{AccountId, ProposalId, TeamId};
-use model::lifecycle::ForeignDesign;
 use model::origin::ImportFacts;
+use model::standing::Standing;
 use model::status::Status;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::decode::{parse_enum, person};
@@ -14,12 +15,11 @@ use crate::decode::{parse_enum, person};
 struct CardRow {
     number: i32,
     title: String,
-    state: String,
-    archived: bool,
+    restricted: bool,
+    standing: Json<Standing>,
     owner: Option<Uuid>,
     owner_name: Option<String>,
     imported: Option<Json<ImportFacts>>,
-    moved_to: Option<Json<ForeignDesign>>,
     proposal_id: Option<Uuid>,
     proposal: Option<i32>,
     proposal_state: Option<String>,
@@ -28,33 +28,37 @@ struct CardRow {
 impl CardRow {
     fn into_card(self) -> sqlx::Result<DesignCard> {
         let open = self.proposal_state.as_deref().map(parse_enum).transpose()?;
+        let Json(standing) = self.standing;
         Ok(DesignCard {
+            stage: standing.stage(),
+            line: if self.restricted { String::new() } else { standing.line() },
             awaited: false,
             number: self.number,
             title: self.title,
-            state: parse_enum(&self.state)?,
+            state: standing.state,
             proposal: self.proposal.zip(open),
             status: self.proposal_id.map(ProposalId).zip(open.map(|state| Status::of(state, None))),
             owner: person(self.owner, self.owner_name),
-            archived: self.archived,
+            archived: standing.archived,
             imported: self.imported.map(|Json(facts)| facts),
-            moved_to: self.moved_to.map(|Json(design)| design),
+            moved_to: standing.moved_to,
         })
     }
 }
 
-/// Lists the team's designs with these numbers, in order.
-pub async fn list_cards(db: impl PgExecutor<'_>, team: TeamId, reader: AccountId, numbers: &[i32]) -> sqlx::Result<Vec<DesignCard>> {
+/// Lists the team's designs with these numbers, in order. A card's line names no restricted successor, and can still have Markdown.
+pub async fn list_cards(
+    db: impl PgExecutor<'_>,
+    team: TeamId,
+    reader: AccountId,
+    numbers: &[i32],
+    at: OffsetDateTime,
+) -> sqlx::Result<Vec<DesignCard>> {
     let rows = sqlx::query_as!(
         CardRow,
         r#"
-        select designs.number, designs.title, designs.state, designs.archived_at is not null as "archived!",
+        select designs.number, designs.title, designs.restricted, standing(designs, null, $4) as "standing!: Json<Standing>",
             import_facts(designs) as "imported: Json<ImportFacts>",
-            (
-                select jsonb_build_object('team', slug, 'number', number)
-                from designs as moved join teams on teams.id = moved.team
-                where moved.id = designs.moved_to
-            ) as "moved_to: Json<ForeignDesign>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from designs
@@ -72,6 +76,7 @@ pub async fn list_cards(db: impl PgExecutor<'_>, team: TeamId, reader: AccountId
         team.0,
         numbers,
         reader.0,
+        at,
     )
     .fetch_all(db)
     .await?;
@@ -84,23 +89,24 @@ pub async fn search_cards(
     db: impl PgExecutor<'_>,
     team: TeamId,
     reader: AccountId,
-    number: Option<&str>,
-    words: &[String],
+    (number, words): (Option<&str>, &[String]),
+    only_in_effect: bool,
     limit: i64,
+    at: OffsetDateTime,
 ) -> sqlx::Result<Vec<DesignCard>> {
     // Without words this walks an index. Otherwise it scans all of the team's titles, about 10 ms for 10,000.
     let rows = sqlx::query_as!(
         CardRow,
         r#"
-        select found.number as "number!", found.title as "title!", found.state as "state!", false as "archived!",
+        select found.number as "number!", found.title as "title!", found.restricted as "restricted!",
+            (select standing(designs, null, $6) from designs where id = found.id) as "standing!: Json<Standing>",
             (select import_facts(designs) from designs where id = found.id) as "imported: Json<ImportFacts>",
-            null::jsonb as "moved_to: Json<ForeignDesign>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from (
-            select id, number, title, state, owner, active_at
+            select id, number, title, restricted, owner, active_at
             from designs
-            where team = $1 and archived_at is null and readable(designs, $5)
+            where team = $1 and archived_at is null and readable(designs, $5) and (not $7 or state in ('accepted', 'implemented'))
                 and (
                     starts_with(number::text, $2)
                     or not exists (select from unnest($3::text[]) as word where position(word in fold(title)) = 0)
@@ -124,6 +130,8 @@ pub async fn search_cards(
         words,
         limit,
         reader.0,
+        at,
+        only_in_effect,
     )
     .fetch_all(db)
     .await?;

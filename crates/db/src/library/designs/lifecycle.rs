@@ -1,17 +1,47 @@
-//! The lifecycle of designs: state, successor and review date.
+//! The lifecycle of designs: their standing, state, successor, built version and review date.
+
+use std::collections::HashMap;
 
 use model::design::DesignState;
-use model::ids::DesignId;
+use model::ids::{AccountId, DesignId};
 use model::lifecycle::{ForeignDesign, Lifecycle, RelatedDesign};
+use model::standing::Standing;
 use sqlx::types::Json;
 use sqlx::{PgConnection, PgExecutor};
 use time::{Date, OffsetDateTime};
+use uuid::Uuid;
 
 use crate::Writer;
 use crate::decode::parse_enum;
 
 /// What stands for the title of a restricted design wherever others may see it.
 pub const RESTRICTED_TITLE: &str = "Restricted design";
+
+/// Finds where a design stands at `at`. Without a `viewer`, the result names no restricted successor.
+pub async fn find_standing(
+    db: impl PgExecutor<'_>,
+    design: DesignId,
+    viewer: Option<AccountId>,
+    at: OffsetDateTime,
+) -> sqlx::Result<Option<Standing>> {
+    Ok(load_standings(db, &[design.0], viewer, at).await?.remove(&design.0))
+}
+
+/// Does the same for many.
+pub async fn load_standings(
+    db: impl PgExecutor<'_>,
+    designs: &[Uuid],
+    viewer: Option<AccountId>,
+    at: OffsetDateTime,
+) -> sqlx::Result<HashMap<Uuid, Standing>> {
+    let query = sqlx::query!(
+        r#"select id, standing(designs, $2, $3) as "standing!: Json<Standing>" from designs where id = any($1)"#,
+        designs,
+        viewer.map(|viewer| viewer.0),
+        at,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(|row| (row.id, row.standing.0)).collect())
+}
 
 /// Loads a design's lifecycle as of `at`.
 pub async fn find_lifecycle(db: impl PgExecutor<'_>, design: DesignId, at: OffsetDateTime) -> sqlx::Result<Option<Lifecycle>> {
@@ -117,6 +147,20 @@ pub async fn update_state(
     .execute(&mut **db)
     .await?;
     Ok(())
+}
+
+/// Records that the newest version is built, or takes that back. An earlier version that was built stays so.
+pub async fn update_built(db: &mut Writer, design: DesignId, is_built: bool, at: OffsetDateTime) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "
+        update designs set built_version = case when $2 then version end, built_at = case when $2 then $3::timestamptz end
+        where id = $1 and ($2 or built_version = version)
+        ",
+        design.0,
+        is_built,
+        at,
+    );
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Sets or clears the date by which the design should be reviewed again.

@@ -6,6 +6,7 @@ use model::ids::{AccountId, DesignId, ProposalId};
 use model::origin::ImportFacts;
 use model::proposal::{ClosedAs, ProposalState};
 use model::review::Verdict;
+use model::standing::Standing;
 use model::status::Status;
 use serde::Deserialize;
 use sqlx::PgExecutor;
@@ -50,17 +51,14 @@ struct SummaryRow {
     id: Uuid,
     number: i32,
     title: String,
-    state: String,
     changed_at: OffsetDateTime,
     labels: Vec<String>,
-    archived: bool,
-    overdue: bool,
+    standing: Json<Standing>,
     owner: Option<Uuid>,
     owner_name: Option<String>,
     proposal: Option<i32>,
     proposal_state: Option<String>,
     current: Option<Json<CurrentJson>>,
-    closed_as: Option<String>,
     imported: Option<Json<ImportFacts>>,
     open_threads: i64,
     reviewers: Option<Json<Vec<ReviewerJson>>>,
@@ -68,45 +66,44 @@ struct SummaryRow {
 
 impl SummaryRow {
     fn into_summary(self) -> sqlx::Result<DesignSummary> {
-        let proposal = self.proposal.zip(self.proposal_state);
+        let (proposal, Json(standing)) = (self.proposal.zip(self.proposal_state), self.standing);
         Ok(DesignSummary {
             id: DesignId(self.id),
             number: self.number,
             title: self.title,
-            state: parse_enum(&self.state)?,
+            state: standing.state,
             proposal: proposal.map(|(number, state)| parse_enum(&state).map(|state| (number, state))).transpose()?,
             current: self.current.map(|Json(current)| current.into()),
-            closed_as: self.closed_as.as_deref().map(parse_enum).transpose()?,
+            closed_as: standing.closed_as,
             owner: person(self.owner, self.owner_name),
             reviewers: self.reviewers.map(|Json(reviewer)| reviewer.into_iter().map(Into::into).collect()).unwrap_or_default(),
             open_threads: u32::try_from(self.open_threads).unwrap_or(u32::MAX),
             labels: self.labels,
-            archived: self.archived,
-            overdue: self.overdue,
+            archived: standing.archived,
+            overdue: standing.is_overdue(),
             changed: self.changed_at,
             imported: self.imported.map(|Json(facts)| facts),
             hits: Vec::new(),
+            stage: standing.stage(),
+            standing,
         })
     }
 }
 
 /// Loads the summaries of these designs in the order given. Each reviewer's latest verdict is included if it still counts.
-#[expect(clippy::too_many_lines, reason = "it is one query")]
-pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: OffsetDateTime) -> sqlx::Result<Vec<DesignSummary>> {
+pub async fn load_summaries(
+    db: impl PgExecutor<'_>,
+    designs: &[Uuid],
+    viewer: AccountId,
+    at: OffsetDateTime,
+) -> sqlx::Result<Vec<DesignSummary>> {
     let rows = sqlx::query_as!(
         SummaryRow,
         r#"
-        select designs.id, designs.number, designs.title, designs.state, designs.changed_at, designs.labels,
-            designs.archived_at is not null as "archived!", import_facts(designs) as "imported: Json<ImportFacts>",
-            designs.review_by is not null and designs.review_by < ($2::timestamptz at time zone usable_zone(teams.time_zone))::date as "overdue!",
+        select designs.id, designs.number, designs.title, designs.changed_at, designs.labels,
+            standing(designs, $3, $2) as "standing!: Json<Standing>", import_facts(designs) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.number as "proposal?", open.state as "proposal_state?",
-            case when designs.version = 0 and open.id is null then (
-                select proposals.closed_as from proposals
-                where proposals.design = designs.id and proposals.closed_as is not null
-                order by proposals.closed_at desc, proposals.number desc
-                limit 1
-            ) end as "closed_as?",
             (
                 select jsonb_build_object('id', id, 'number', number, 'title', title, 'state', state, 'closed_as', closed_as)
                 from proposals
@@ -141,7 +138,6 @@ pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: Offse
             ) as "reviewers: Json<Vec<ReviewerJson>>"
         from unnest($1::uuid[]) with ordinality as asked (id, place)
         join designs on designs.id = asked.id
-        join teams on teams.id = designs.team
         left join accounts as owners on owners.id = designs.owner
         left join lateral (
             select proposals.id, proposals.number, proposals.state
@@ -154,6 +150,7 @@ pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: Offse
         "#,
         designs,
         at,
+        viewer.0,
     )
     .fetch_all(db)
     .await?;

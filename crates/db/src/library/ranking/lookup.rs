@@ -15,6 +15,9 @@ pub struct TeamIndex {
     pub hidden: Vec<i32>,
     /// Those that the filter leaves out.
     pub unwanted: Vec<i32>,
+    /// Those that have a successor, hidden ones too. `successors` has the same order.
+    pub superseded: Vec<i32>,
+    pub successors: Vec<i32>,
     /// Those in the index, hidden ones too. The next two have the same order.
     pub indexed: Vec<i32>,
     pub lengths: Vec<i32>,

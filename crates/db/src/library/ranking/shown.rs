@@ -1,16 +1,14 @@
 //! Reads the words of the few designs and remarks that are shown. The caller has checked that the viewer can read them.
 
 use model::account::Person;
-use model::design::DesignState;
 use model::ids::{TeamId, ThreadId};
-use model::proposal::ClosedAs;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
-use time::{Date, OffsetDateTime};
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::IndexedText;
-use crate::decode::{parse_enum, person};
+use crate::decode::person;
 
 pub struct IndexedDesign {
     pub number: i32,
@@ -82,16 +80,10 @@ pub struct DecisionLine {
     pub design: Uuid,
     pub number: i32,
     pub title: String,
-    pub state: DesignState,
-    pub closed_as: Option<ClosedAs>,
     /// `None` while it is undecided.
     pub decided: Option<OffsetDateTime>,
     /// The decision as Markdown, if somebody wrote one.
     pub words: Option<String>,
-    /// The words that it leads with since its newest amendment.
-    pub today: Option<String>,
-    /// Set if those words are the amendment's own.
-    pub amended_on: Option<Date>,
     pub opening: String,
     /// The date that its imported file gave; see [`model::origin::Origin::date`].
     pub dated: Option<String>,
@@ -100,17 +92,16 @@ pub struct DecisionLine {
 }
 
 pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers: &[i32]) -> sqlx::Result<Vec<DecisionLine>> {
-    let rows = sqlx::query!(
+    let query = sqlx::query_as!(
+        DecisionLine,
         r#"
-        select designs.id, designs.number, designs.title, designs.state, decided.closed_as as "closed_as?", decided.at as "at?",
-            decided.words as "words?", (select opening from search_texts where design = designs.id) as "opening?",
+        select designs.id as design, designs.number, designs.title, decided.at as "decided?", decided.words as "words?",
+            coalesce((select opening from search_texts where design = designs.id), '') as "opening!",
             (select origin ->> 'date' from sources where design = designs.id) as "dated?",
-            (designs.dated_at is null and decided.at <= designs.imported_at) is true as "is_undated!",
-            today.words as "today?", today.amended_on as "amended_on?"
+            (designs.dated_at is null and decided.at <= designs.imported_at) is true as "is_undated!"
         from designs
-        left join lateral leading_words(designs) as today on true
         left join lateral (
-            select closed_as, at, nullif(coalesce(summary, why), '') as words
+            select at, nullif(coalesce(summary, why), '') as words
             from written_decisions
             where design = designs.id and (version = 1 or version is null and not exists (
                 select from proposals where design = designs.id and state in ('draft', 'in_review')
@@ -122,24 +113,6 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
         "#,
         team.0,
         numbers,
-    )
-    .fetch_all(db)
-    .await?;
-    let lines = rows.into_iter().map(|row| {
-        Ok(DecisionLine {
-            design: row.id,
-            number: row.number,
-            title: row.title,
-            state: parse_enum(&row.state)?,
-            closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,
-            decided: row.at,
-            words: row.words,
-            today: row.today,
-            amended_on: row.amended_on,
-            opening: row.opening.unwrap_or_default(),
-            dated: row.dated,
-            is_undated: row.is_undated,
-        })
-    });
-    lines.collect()
+    );
+    query.fetch_all(db).await
 }

@@ -70,7 +70,7 @@ pub async fn list_decisions(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::
         select decided.version, proposals.number as proposal, decided.erased_names as "erased_names!",
             concat_ws(
                 E'\n\n', decided.summary, decided.why, case when decided.version > 1 then proposals.title end,
-                (select words from summaries where design = $1 and version = decided.version),
+                (select coalesce(corrected_words, words) from summaries where design = $1 and version = decided.version),
                 (select string_agg(outcome ->> 'words', E'\n\n') from jsonb_array_elements(decided.outcomes) as outcome)
             ) as "words!"
         from written_decisions as decided

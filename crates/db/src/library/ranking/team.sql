@@ -1,5 +1,6 @@
 -- The designs of team $1 as account $2 sees them through a list's filter. One statement, so that all lists are of the same moment.
 select listed.count as "count!", coalesce(listed.hidden, '{}') as "hidden!", coalesce(listed.unwanted, '{}') as "unwanted!",
+    coalesce(superseded.numbers, '{}') as "superseded!", coalesce(superseded.successors, '{}') as "successors!",
     coalesce(indexed.numbers, '{}') as "indexed!", coalesce(indexed.lengths, '{}') as "lengths!", coalesce(indexed.norms, '{}') as "norms!",
     array(
         select design
@@ -27,4 +28,8 @@ from (
     where team = $1
 ) as listed, (
     select array_agg(number) as numbers, array_agg(length) as lengths, array_agg(norm) as norms from search_texts where team = $1
-) as indexed
+) as indexed, (
+    select array_agg(designs.number) as numbers, array_agg(successors.number) as successors
+    from designs join designs as successors on successors.id = designs.successor
+    where designs.team = $1 and designs.successor is not null
+) as superseded

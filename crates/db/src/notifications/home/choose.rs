@@ -94,6 +94,7 @@ pub async fn list_open(
                 select id, number, design, state, due from proposals where id = wanted.id and state in ('draft', 'in_review') offset 0
             ) as proposals on true
             join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                and designs.state not in ('superseded', 'withdrawn')
             -- an imported draft waits for nobody until somebody writes in it
             where designs.imported_at is null or proposals.number > 1 or proposals.state <> 'draft' or head(proposals.id) > 1
         )
@@ -140,7 +141,7 @@ pub async fn list_open_in_teams(
             select proposals.id, proposals.state, proposals.due, designs.team, designs.changed_at
             from designs
             join proposals on proposals.design = designs.id and proposals.state in ('draft', 'in_review')
-            where designs.archived_at is null and readable(designs, $1)
+            where designs.archived_at is null and readable(designs, $1) and designs.state not in ('superseded', 'withdrawn')
                 and (designs.imported_at is null or proposals.number > 1 or proposals.state <> 'draft' or head(proposals.id) > 1)
         )
         select chosen.id as "id!", chosen.is_recent as "is_recent!" from (
@@ -194,6 +195,8 @@ pub async fn list_open_in_teams(
 /// Lists the proposals that were merged, rejected or deferred last. What an import or a move brought was not decided here.
 ///
 /// It takes `newest` of those, and adds the proposals that the account has reviewed or commented on and that somebody else has ended `since`.
+/// It also adds the last proposal of each design of whose end or building the account was told in that time.
+#[expect(clippy::too_many_lines, reason = "one statement")]
 pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>, newest: i64, since: OffsetDateTime) -> sqlx::Result<Vec<ProposalId>> {
     let ids = sqlx::query_scalar!(
         r#"
@@ -240,6 +243,17 @@ pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>, newest: i64
                     )
                 )
             order by ended.at desc
+            limit $3
+        )
+        union
+        (
+            select (select id from proposals where design = designs.id order by merged_version desc nulls last, number desc limit 1)
+            from inbox
+            join proposals on proposals.id = inbox.proposal
+            join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+            where inbox.account = $1 and inbox.done_at >= $4 and inbox.reason = 'design_changed'
+                and (inbox.detail ->> 'decided' = designs.state or inbox.detail ? 'built' and designs.state = 'implemented')
+            order by inbox.done_at desc
             limit $3
         )
         "#,

@@ -2,6 +2,7 @@
 
 use model::account::Person;
 use model::ids::{AccountId, ProposalId, ThreadId};
+use model::standing::Standing;
 use serde::Deserialize;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -26,6 +27,11 @@ pub struct ProposalRow {
     pub title: String,
     /// The design's number, as in D-12.
     pub design: i32,
+    pub design_title: String,
+    /// Where its design stands.
+    pub standing: Json<Standing>,
+    /// The version that it became.
+    pub version: Option<i32>,
     /// Whether it changes an accepted text.
     pub is_change: bool,
     pub team: Uuid,
@@ -37,8 +43,8 @@ pub struct ProposalRow {
     pub nudged_at: Option<OffsetDateTime>,
     /// The decision, or else the newest revision, review or comment. For a draft, the last change to its design.
     pub moved_at: OffsetDateTime,
-    /// The start of the decision's summary, or of the reason for the change or for closing.
-    pub summary: Option<String>,
+    /// The start of the reason for closing it.
+    pub close_reason: Option<String>,
     /// The inbox entry that says best why it is the viewer's turn.
     pub turn: Option<Uuid>,
     /// The time of the viewer's newest entry.
@@ -71,6 +77,7 @@ pub async fn load_rows(
         ProposalRow,
         r#"
         select proposals.id as "id!", proposals.number as "number!", proposals.title as "title!", designs.number as "design!",
+            designs.title as "design_title!", standing(designs, $2, $3) as "standing!: Json<Standing>", proposals.merged_version as "version?",
             coalesce(proposals.merged_version - 1, designs.version) > 0 as "is_change!", designs.team as "team!",
             proposals.created_by as "by?", (select name from accounts where id = proposals.created_by) as "by_name?",
             ($3::timestamptz at time zone (select usable_zone(time_zone) from teams where id = designs.team))::date as "today!",
@@ -90,8 +97,7 @@ pub async fn load_rows(
                 end,
                 designs.changed_at
             ) as "moved_at!",
-            left(coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names), proposals.close_reason), 1000)
-                as "summary?",
+            left(proposals.close_reason, 1000) as "close_reason?",
             turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!", turns.others as "other_turns!",
             follow_up.what as "follow_up?: Json<FollowUp>", follow_up.due as "follow_up_due?"
         from proposals
@@ -100,13 +106,14 @@ pub async fn load_rows(
         cross join lateral (
             select (array_agg(
                     id order by detail @> '{"dismissed": true}' desc, reason = 'review_requested' desc, reason = 'conflict' desc,
-                        reason = 'verdict' desc, at desc
+                        reason = 'verdict' desc, reason = 'recheck' desc, at desc
                 ))[1] as id,
                 max(at) as at, count(*) as count, count(*) filter (where reason not in ('verdict', 'reply')) as others
             from inbox
             where account = $2 and proposal = proposals.id and done_at is null and reason <> 'watched'
                 -- a follow-up's entry only announces it
                 and reason <> 'follow_up' and (proposals.state <> 'closed' or detail ->> 'within' in ('closing', 'state'))
+                and not is_paused(reason, detail, proposals.state, designs.state)
         ) as turns
         left join (
             select distinct on (own.proposal) own.proposal, own.due,

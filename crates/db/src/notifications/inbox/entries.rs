@@ -15,7 +15,7 @@ use crate::decode::{parse_enum, person};
 pub struct InboxRow {
     pub id: InboxId,
     pub reason: InboxReason,
-    /// Who made it their turn.
+    /// Who made it their turn. Quorum itself reminds of a follow-up or a re-check.
     pub actor: Person,
     /// The values for the entry's sentence.
     pub detail: InboxDetail,
@@ -38,6 +38,17 @@ pub struct InboxRow {
     pub at: OffsetDateTime,
 }
 
+impl InboxRow {
+    /// Returns whether a date has brought it, and no person.
+    pub fn is_automatic(&self) -> bool {
+        is_automatic(self.reason, &self.detail)
+    }
+}
+
+fn is_automatic(reason: InboxReason, detail: &InboxDetail) -> bool {
+    detail.reminder.is_some() && reason != InboxReason::ReviewRequested
+}
+
 /// Loads these entries in the order given, without those whose account can no longer read the design.
 pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) -> sqlx::Result<Vec<InboxRow>> {
     let (ids, times): (Vec<Uuid>, Vec<OffsetDateTime>) = positions.iter().map(|positions| (positions.id, positions.at)).unzip();
@@ -47,10 +58,15 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
             let question = row.is_asked.map(|is_asked| if is_asked { QuestionTurn::Asked } else { QuestionTurn::Answered });
             // A settled thread quotes words that its own review may have replaced.
             let quote = row.detail.0.quote.clone().filter(|_| row.is_settled != Some(true));
+            let reason = parse_enum(&row.reason)?;
             Ok(InboxRow {
                 id: InboxId(row.id),
-                reason: parse_enum(&row.reason)?,
-                actor: person(row.actor, row.actor_name),
+                reason,
+                actor: if is_automatic(reason, &row.detail) {
+                    Person { id: None, name: "Quorum".into(), via: None }
+                } else {
+                    person(row.actor, row.actor_name)
+                },
                 detail: InboxDetail { quote, question, ..row.detail.0 },
                 thread: row.thread.map(ThreadId),
                 note: row.note,

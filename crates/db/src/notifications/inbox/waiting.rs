@@ -49,6 +49,7 @@ pub async fn list_waiting(
         ) as mine
         join proposals on proposals.id = mine.id and proposals.state = 'in_review'
         join designs on designs.id = proposals.design and designs.archived_at is null and readable(designs, $1)
+            and designs.state not in ('superseded', 'withdrawn')
         join teams on teams.id = designs.team
         join active_members as members on members.team = teams.id and members.account = $1
         join lateral (

@@ -23,7 +23,7 @@ cross join lateral (
     where (inbox.reason = 'review_requested' and not inbox.detail ? 'nudged' or inbox.detail ->> 'news' = 'sent')
         and proposal = inbox.proposal and number = coalesce((inbox.detail ->> 'revision')::integer, 1)
     union all
-    select merged_by, via, null, summary, merged_at
+    select merged_by, via, null, coalesce(corrected_summary, summary), merged_at
     from decisions
     where inbox.detail ->> 'news' = 'merged' and design = proposals.design and version = proposals.merged_version
     union all

@@ -23,6 +23,8 @@ with mention as (
     update reviews set via = 'a token' where account = $1 and via is not null
 ), summaries as (
     update summaries set via = 'a token' where account = $1 and via is not null
+), written as (
+    update contributions set via = 'a token' where account = $1 and via is not null
 ), told as (
     update events set via = 'a token' where actor = $1 and via is not null
 )

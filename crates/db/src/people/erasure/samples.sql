@@ -16,6 +16,8 @@ with loaded as (
     update reviews set via = 'former member' where account in (select account from played) and via is not null
 ), summaries as (
     update summaries set via = 'former member' where account in (select account from played) and via is not null
+), written as (
+    update contributions set via = 'former member' where account in (select account from played) and via is not null
 ), told as (
     update events set via = 'former member' where actor in (select account from played) and via is not null
 ), decided as (

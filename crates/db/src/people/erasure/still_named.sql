@@ -50,15 +50,16 @@ with recursive ours (id, moved_to) as (
     -- the search index follows a merge only after a while
     select id, (select text from versions where design = ours.id order by number desc limit 1) from ours
     union all
-    select design, summary from decisions
+    select design, concat_ws(E'\t', summary, corrected_summary) from decisions
     union all
     select design, reason from retired_risks
     union all
-    select design, words from summaries
+    select design, concat_ws(E'\t', words, corrected_words) from summaries
     union all
     select design, regexp_replace(outcome ->> 'words', plain, '', 'gi') from decisions, jsonb_array_elements(outcomes) as outcome, mention
     union all
-    select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to', detail ->> 'changes') from history
+    select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to', detail ->> 'changes', detail ->> 'words')
+    from history
     union all
     select design, path from sources
 ), typed (team, design, part, words) as materialized (

@@ -3,9 +3,9 @@
 use model::account::Person;
 use model::decision::{OpenRisk, ThreadOutcome};
 use model::decision_log::{DecisionFilter, Outcome};
-use model::design::DesignState;
 use model::ids::{AccountId, ProposalId};
 use model::origin::ImportFacts;
+use model::standing::Standing;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
@@ -67,13 +67,9 @@ pub struct ListedDecision {
     pub is_change: bool,
     pub version: Option<i32>,
     pub outcome: Outcome,
-    pub state: DesignState,
-    /// The number and title of the design that supersedes it, if the viewer can read that.
-    pub successor: Option<(i32, String)>,
+    pub standing: Standing,
     /// The start of its summary or reason, as Markdown.
     pub summary: String,
-    /// Whether it is a first decision whose words no longer lead.
-    pub is_replaced: bool,
     /// Who opened the proposal.
     pub by: Person,
     /// Set for the proposal that came with an archive.
@@ -88,17 +84,21 @@ pub struct ListedDecision {
 }
 
 /// Loads the decisions of these proposals, in the order given.
-pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[Uuid]) -> sqlx::Result<Vec<ListedDecision>> {
+pub async fn load_rows(
+    db: impl PgExecutor<'_>,
+    viewer: AccountId,
+    proposals: &[Uuid],
+    now: OffsetDateTime,
+) -> sqlx::Result<Vec<ListedDecision>> {
     let rows = sqlx::query!(
         r#"
         select proposals.id as "id!", proposals.number as "proposal!", teams.slug as "slug!", teams.name as "team!",
-            coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!", designs.state as "state!",
+            coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!", standing(designs, $1, $3) as "standing!: Json<Standing>",
             coalesce(log.version > 1, proposals.base > 0) as "is_change!",
             case when coalesce(log.version > 1, proposals.base > 0) then proposals.title else designs.title end as "title!",
             log.version as "version?", log.outcome as "outcome!", log.at as "at!", log.is_imported as "is_imported!",
             left(coalesce(log.summary, log.why, ''), 4000) as "summary!",
-            (log.version = 1 and (select words from leading_words(designs)) <> coalesce(log.summary, log.why)) is true as "is_replaced!",
-            successors.number as "successor?", successors.title as "successor_title?", accounts.id as "by?", accounts.name as "by_name?",
+            accounts.id as "by?", accounts.name as "by_name?",
             case when proposals.number = 1 then import_facts(designs) end as "facts: Json<ImportFacts>",
             coalesce(decisions.risks, '[]') as "open!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
@@ -112,12 +112,12 @@ pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[
             select version, outcome, at, is_imported, summary, why from decision_log where design = designs.id and proposal = proposals.id offset 0
         ) as log
         left join decisions on decisions.design = designs.id and decisions.version = log.version
-        left join designs as successors on successors.id = designs.successor and readable(successors, $1)
         left join accounts on accounts.id = proposals.created_by
         order by wanted.place
         "#,
         viewer.0,
         proposals,
+        now,
     )
     .fetch_all(db)
     .await?;
@@ -133,10 +133,8 @@ pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[
             is_change: row.is_change,
             version: row.version,
             outcome: parse_enum(&row.outcome)?,
-            state: parse_enum(&row.state)?,
-            successor: row.successor.zip(row.successor_title),
+            standing: row.standing.0,
             summary: row.summary,
-            is_replaced: row.is_replaced,
             by: person(row.by, row.by_name),
             facts: row.facts.map(|Json(facts)| facts),
             is_imported: row.is_imported,

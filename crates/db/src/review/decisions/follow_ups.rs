@@ -16,7 +16,7 @@ pub struct NewFollowUp<'a> {
 }
 
 /// Makes a thread a follow-up, and so its person's turn.
-pub async fn save_follow_up(db: &mut Writer, thread: ThreadId, new: NewFollowUp<'_>) -> sqlx::Result<()> {
+pub async fn save_follow_up(db: &mut Writer, thread: ThreadId, new: NewFollowUp<'_>, at: OffsetDateTime) -> sqlx::Result<()> {
     sqlx::query!(
         "update threads set assignee = $2, due = $3, follow_up = nullif($4, ''), answered_by = null, answered_at = null where id = $1",
         thread.0,
@@ -26,7 +26,7 @@ pub async fn save_follow_up(db: &mut Writer, thread: ThreadId, new: NewFollowUp<
     )
     .execute(&mut **db)
     .await?;
-    Ok(())
+    crate::reminders::restart_for_follow_up(db, thread, at).await
 }
 
 /// Makes those of these threads that are follow-ups ordinary threads again.
@@ -36,6 +36,22 @@ pub async fn cancel_follow_ups(db: &mut Writer, threads: &[ThreadId]) -> sqlx::R
         .execute(&mut **db)
         .await?;
     Ok(())
+}
+
+/// What a thread was told to do, and by when.
+pub struct StoredFollowUp {
+    pub due: Date,
+    /// Can be empty.
+    pub words: String,
+}
+
+pub async fn find_follow_up(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Option<StoredFollowUp>> {
+    let query = sqlx::query_as!(
+        StoredFollowUp,
+        r#"select due as "due!", coalesce(follow_up, '') as "words!" from threads where id = $1 and due is not null"#,
+        thread.0,
+    );
+    query.fetch_optional(db).await
 }
 
 pub async fn is_follow_up(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<bool> {

@@ -15,7 +15,7 @@ pub struct DecisionBrief {
     pub proposal: i32,
     /// The proposal's title.
     pub title: String,
-    /// The summary or, without one, the proposal's rationale.
+    /// The corrected summary or, without one, the proposal's rationale.
     pub summary: String,
     pub votes: Vec<Vote>,
     pub authors: Vec<Person>,
@@ -38,7 +38,7 @@ pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option
         r#"
         select decisions.version as "version!", proposals.number as "number!", proposals.title as "title!",
             decisions.merged_at as "merged_at!", decisions.erased_names as "erased_names!",
-            coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
+            coalesce(decisions.corrected_summary, decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
             decisions.authors as "authors!: Json<Vec<Person>>", decisions.awaited,
             decisions.votes as "votes!: Json<Vec<Vote>>", decisions.risks as "risks!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!",
@@ -127,4 +127,20 @@ pub async fn list_people(db: impl PgExecutor<'_>, accounts: &[AccountId]) -> sql
     let ids: Vec<_> = accounts.iter().map(|account| account.0).collect();
     let rows = sqlx::query!("select id, name from accounts where id = any($1) order by name, id", &ids).fetch_all(db).await?;
     Ok(rows.into_iter().map(|row| Person { id: Some(AccountId(row.id)), name: row.name, via: None }).collect())
+}
+
+/// Lists by name the members whose approvals counted in any merge of a design, and who can still review it.
+pub async fn list_approvers(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec<Person>> {
+    let query = sqlx::query!(
+        "
+        select accounts.id, accounts.name
+        from designs
+        join eligible on eligible.team = designs.team and eligible.account in (select approvers($1)) and readable(designs, eligible.account)
+        join accounts on accounts.id = eligible.account
+        where designs.id = $1
+        order by accounts.name, accounts.id
+        ",
+        design.0,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(|row| person(Some(row.id), Some(row.name))).collect())
 }

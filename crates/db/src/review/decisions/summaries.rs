@@ -1,4 +1,4 @@
-//! What people said holds after each amendment. A row is added once, and never updated.
+//! What people said holds after each amendment. A row is added once, and only a correction is added to it.
 
 use model::decision::Summary;
 use model::ids::{AccountId, DesignId};
@@ -35,7 +35,7 @@ pub async fn list_summaries(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::
         select said.version as "version!", said.words as "words!", said.at as "at!", said.via as "via?",
             accounts.id as "by?", accounts.name as "by_name?"
         from (
-            select version, words, account, via, at from summaries where design = $1
+            select version, coalesce(corrected_words, words) as words, account, via, at from summaries where design = $1
             union all
             select 1, coalesce(summary, why), (select merged_by from decisions where design = $1 and version = 1), null, at
             from written_decisions

@@ -1,6 +1,6 @@
 //! Appends to the log. Each committer batch, across all documents, is written in one statement.
 
-use model::ids::{AccountId, ProposalId};
+use model::ids::{AccountId, ProposalId, TokenId};
 use sqlx::{Connection, PgConnection};
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::checksum;
 use crate::checkpoints::ReplacedText;
 use crate::conflicts::MergeRecord;
-use crate::{checkpoints, conflicts, returned_edits};
+use crate::{checkpoints, conflicts, history, returned_edits};
 
 /// The rows of one batch, as the column arrays that the statement takes.
 #[derive(Debug, Default)]
@@ -37,6 +37,10 @@ pub struct Batch {
     pub claim_account: Vec<Uuid>,
     /// The position of the client's first row.
     pub claim_nth: Vec<i32>,
+    /// The token whose socket sent that row.
+    pub claim_token: Vec<Option<Uuid>>,
+    /// The tokens that the history is to name, each with its document.
+    pub tokens: Vec<(Uuid, TokenId)>,
     /// Texts to save as checkpoints: the document, the row that replaces the text, and the text with its history entry.
     pub replaced_texts: Vec<(Uuid, i32, Box<ReplacedText>)>,
     /// Rows that browsers sent back after a restore: the document, the row's position and its Yjs clients.
@@ -74,6 +78,13 @@ impl Batch {
         self.claim_client.push(client.cast_signed());
         self.claim_account.push(account.0);
         self.claim_nth.push(self.nth.last().copied().unwrap_or(1));
+        self.claim_token.push(None);
+    }
+
+    /// Says that a token's socket sent the last row, which made the last `claims` claims.
+    pub fn push_token(&mut self, document: ProposalId, token: TokenId, claims: usize) {
+        self.claim_token.iter_mut().rev().take(claims).for_each(|claim| *claim = Some(token.0));
+        self.tokens.push((document.0, token));
     }
 
     /// Saves the text from before the last row as a checkpoint.
@@ -93,6 +104,7 @@ impl Batch {
             || !self.replaced_texts.is_empty()
             || !self.returned.is_empty()
             || !self.merges.is_empty()
+            || !self.tokens.is_empty()
     }
 }
 
@@ -223,6 +235,9 @@ async fn write_side_effects(db: &mut PgConnection, batch: &Batch, appended: &[Ap
         let Some(seq) = seq_of(document, *nth) else { continue };
         returned_edits::insert(&mut *db, ProposalId(*document), seq, clients).await?;
     }
+    for (document, token) in batch.tokens.iter().filter(|(document, _)| seq_of(document, 1).is_some()) {
+        history::insert_edit_by(&mut *db, ProposalId(*document), *token, at).await?;
+    }
     for (document, merge) in batch.merges.iter().filter(|(document, _)| seq_of(document, 1).is_some()) {
         if let Some(arrival) = &merge.arrival {
             conflicts::insert_arrival(&mut *db, ProposalId(*document), arrival).await?;
@@ -250,6 +265,7 @@ async fn append_rows(db: &mut PgConnection, batch: &Batch, at: OffsetDateTime) -
         &batch.documents,
         at,
         batch.committer,
+        &batch.claim_token as &[Option<Uuid>],
     )
     .fetch_all(db)
     .await

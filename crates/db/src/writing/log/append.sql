@@ -5,8 +5,8 @@ with batch as materialized (
         as rows (document, nth, bytes, crc, account, own, cause)
 ),
 claims as materialized (
-    select document, client, account, nth
-    from unnest($8::uuid[], $9::bigint[], $10::uuid[], $11::int[]) as rows (document, client, account, nth)
+    select document, client, account, nth, token
+    from unnest($8::uuid[], $9::bigint[], $10::uuid[], $11::int[], $15::uuid[]) as rows (document, client, account, nth, token)
 ),
 -- in id order, so that two writers never wait for each other in a circle; locked elsewhere: the next turn
 locked as materialized (
@@ -51,8 +51,12 @@ written as (
     from batch join verdicts on verdicts.id = batch.document and verdicts.refused is null
 ),
 contributed as (
-    insert into contributions as known (document, client, account, first_seq, first_at)
-    select claims.document, claims.client, claims.account, verdicts.head + claims.nth, $13
+    insert into contributions as known (document, client, account, first_seq, first_at, via)
+    select claims.document, claims.client, claims.account, verdicts.head + claims.nth, $13, coalesce(
+        (select name from tokens where id = claims.token),
+        -- a request's token, unless the request only carries somebody else's words over
+        case when claims.account = any($5) then current_via() end
+    )
     from claims join verdicts on verdicts.id = claims.document and verdicts.refused is null
     on conflict (document, client) do update
     -- a client of another account, written since this statement began: null violates the column, the turn fails and is tried singly

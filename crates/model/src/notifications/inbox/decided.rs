@@ -1,4 +1,4 @@
-//! The decisions that authors are told of.
+//! The decisions that authors and approvers are told of.
 
 use serde::{Deserialize, Serialize};
 

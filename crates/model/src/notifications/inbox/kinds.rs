@@ -18,6 +18,8 @@ impl InboxDetail {
             InboxReason::Conflict => "made a change that affects yours",
             InboxReason::Nudged if self.handed.is_some() => "handed this over to you",
             InboxReason::Nudged => "is waiting for your next step",
+            InboxReason::FollowUp if self.reminder.is_some() => "reminds you of a follow-up",
+            InboxReason::Recheck => "reminds you of a date",
             InboxReason::FollowUp => "gave you a follow-up",
             InboxReason::CommentTime => "took part in a review whose time for comments has passed",
             InboxReason::AccessAsked => "asked for access",

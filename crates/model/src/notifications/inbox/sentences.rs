@@ -24,6 +24,7 @@ impl InboxDetail {
             (InboxReason::Nudged, _) => format!("is waiting for the next step on {revision}"),
             (InboxReason::DesignChanged, _) => self.describe_change(&revision),
             (InboxReason::FollowUp, _) => self.describe_follow_up(),
+            (InboxReason::Recheck, _) => format!("asks whether this design still holds. Its re-check {}", self.describe_date()),
             (InboxReason::ReviewRequested, _) => {
                 let answered =
                     self.answers.filter(|count| *count > 0).map(|count| describe_answers(count, "your") + " and ").unwrap_or_default();
@@ -73,6 +74,9 @@ impl InboxDetail {
                 "dismissed your review of {revision}: “{}”",
                 truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS)
             );
+        }
+        if self.built {
+            return "marked this design as built as approved".into();
         }
         if let Some(decided) = self.decided {
             return decided.sentence(revision);
@@ -144,8 +148,18 @@ impl InboxDetail {
     }
 
     fn describe_follow_up(&self) -> String {
+        let words = truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS);
+        if self.reminder.is_some() {
+            return format!("reminds you of a follow-up that {}: “{words}”", self.describe_date());
+        }
         let due = self.due.as_deref().map(|due| format!(", due on {}", say_stored_date(due))).unwrap_or_default();
-        format!("gave you a follow-up{due}: “{}”", truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS))
+        format!("gave you a follow-up{due}: “{words}”")
+    }
+
+    /// Returns "is due on 31 January 2027", or "was due" once that has passed.
+    fn describe_date(&self) -> String {
+        let verb = if self.reminder == Some(Reminder::Passed) { "was" } else { "is" };
+        format!("{verb} due on {}", say_stored_date(self.due.as_deref().unwrap_or_default()))
     }
 
     /// Describes what a thread is about: "on “the ledger”".

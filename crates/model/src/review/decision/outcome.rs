@@ -73,6 +73,9 @@ pub struct MergeChoices {
     /// The risks of earlier merges that still stand.
     #[serde(default)]
     pub risks: Vec<Risk>,
+    /// Whether the merge asks if the amendment is built too: an earlier version is built, or the amendment describes what was built.
+    #[serde(default)]
+    pub asks_built: bool,
 }
 
 /// A point that is open before the merge, or that a meeting concluded or an author declined.

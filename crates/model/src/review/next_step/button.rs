@@ -40,6 +40,7 @@ impl ProposalPage {
     pub fn main_action(&self, me: AccountId) -> Option<MainAction> {
         let (is_editor, is_author) = (self.may(Permission::Write), self.is_author(me));
         match (self.state, self.own_step()) {
+            _ if self.retired.is_some() => None,
             (ProposalState::Merged, _) => is_editor.then_some(MainAction::Propose),
             (ProposalState::Closed, _) => is_editor.then_some(MainAction::Reopen),
             (_, Some(Step::ResolveConflicts)) => Some(MainAction::ResolveConflicts),

@@ -65,7 +65,7 @@ impl Handle<AssignThread> for Service {
 }
 
 /// Refuses a resolved thread, which is no one's turn.
-pub(super) fn require_unresolved(row: &ThreadRow) -> Result<()> {
+pub(crate) fn require_unresolved(row: &ThreadRow) -> Result<()> {
     if row.resolved.is_some() {
         return Err(Error::conflict("resolved", "This comment is resolved. Reopen it first."));
     }

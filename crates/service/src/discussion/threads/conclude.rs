@@ -71,7 +71,7 @@ async fn assign_follow_up(change: &mut Change, context: &ProposalContext, thread
     if db::review_requests::resolve_due_day(&mut *change.tx, context.team, new.due, change.at).await?.past {
         return Err(Error::invalid("due", "That date is in the past. Choose today or later."));
     }
-    db::decisions::save_follow_up(&mut change.tx, thread, new).await?;
+    db::decisions::save_follow_up(&mut change.tx, thread, new, change.at).await?;
     let authors = authors(&mut *change.tx, context, i64::MAX).await?;
     pass_turn(change, context.proposal, thread, &authors, ThreadHandover::Assigned).await
 }

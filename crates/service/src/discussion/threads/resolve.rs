@@ -134,7 +134,7 @@ pub(crate) async fn reject_open_suggestion(change: &mut Change, thread: ThreadId
 }
 
 /// Clears the notification of the person who had the thread as a follow-up.
-pub(super) async fn end_follow_up(change: &mut Change, thread: ThreadId) -> Result<()> {
+pub(crate) async fn end_follow_up(change: &mut Change, thread: ThreadId) -> Result<()> {
     change.clear_notifications(DoneFilter { reason: Some(InboxReason::FollowUp), thread: Some(thread), ..DoneFilter::default() }).await
 }
 

@@ -1,4 +1,4 @@
-//! What a channel is told: that a revision was sent, and the decision.
+//! What a channel is told: that a revision was sent, the decision, and the design's end.
 
 use db::channel_news::News;
 use db::deliveries::DueDelivery;
@@ -17,7 +17,8 @@ use crate::{Links, Result, Service};
 const SENT: &str = "proposal.sent";
 const MERGED: &str = "proposal.merged";
 const CLOSED: &str = "proposal.closed";
-pub(super) const EVENTS: [&str; 3] = [SENT, MERGED, CLOSED];
+const STATE: &str = "design.state";
+pub(super) const EVENTS: [&str; 4] = [SENT, MERGED, CLOSED, STATE];
 
 /// More names than these make the sentence hard to read.
 const MAX_NAMED: usize = 6;
@@ -40,23 +41,34 @@ impl Service {
 /// Returns `None` if there is nothing to tell, as when a proposal was closed without a decision.
 fn compose(news: &News, links: &Links, team: &str) -> Option<Paragraph> {
     let (actor, design) = (news.actor.as_deref().unwrap_or("Somebody"), links.design(team, news.design, None));
+    let notice = news.standing.notice();
     let (link, text, words) = match news.kind.as_str() {
         SENT => {
-            let text = format!("{actor} sent revision {} for review.{}", news.revision?, describe_wait(news));
-            (format!("{}/review", proposal_address(&design, news.proposal)), text, &news.note)
+            let text = format!(
+                "{actor} sent revision {} for review.{}",
+                news.revision?,
+                notice.map_or_else(|| describe_wait(news), |notice| format!(" {notice}"))
+            );
+            (format!("{}/review", proposal_address(&design, news.proposal?)), text, news.note.as_ref())
         }
         MERGED => {
             let version = news.version?;
-            let text = format!("{actor} merged revision {}. {}", news.revision?, describe_merge(version));
-            (format!("{design}/decisions/{version}"), text, &news.summary)
+            let text = format!("{actor} merged revision {}. {}", news.revision?, notice.unwrap_or_else(|| describe_merge(version)));
+            (format!("{design}/decisions/{version}"), text, news.summary.as_ref())
         }
         CLOSED => {
             let text = format!("{actor} {} this design.", news.closed_as.as_ref()?);
-            (design, text, &news.close_reason)
+            (design, text, news.close_reason.as_ref())
+        }
+        STATE => {
+            // An import also sets the state, but nobody ended the design then.
+            let end =
+                news.standing.end.as_ref().filter(|end| end.by.is_some() && news.state.as_deref() == Some(news.standing.state.as_str()))?;
+            (design, format!("{actor} ended this design. {}", notice?), Some(&end.reason))
         }
         _ => return None,
     };
-    let quoted = quote(words.as_deref().unwrap_or_default(), links);
+    let quoted = quote(words.map_or("", String::as_str), links);
     let body = quoted.into_iter().map(|line| Line { is_quoted: true, is_tight: true, ..line }).collect();
     size::fit([Paragraph { body, ..Paragraph::new(&format!("D-{} {}", news.design, news.title), link, &text) }]).pop()
 }

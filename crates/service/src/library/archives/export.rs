@@ -4,13 +4,10 @@ use api::archives::{ExportFiles, ExportedFile, ExportedFiles};
 use archive::export::{self, IndexLine, Record};
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
-use db::decode::parse_enum;
 use db::sources::InventoryRow;
 use model::account::Caller;
-use model::design::DesignState;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
-use model::proposal::ClosedAs;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 
@@ -64,12 +61,18 @@ impl Service {
         let side = if row.version > 0 { ComparisonSide::Version(row.version) } else { ComparisonSide::Live };
         let side = self.load_shown_side(ProposalId(row.newest_proposal), side).await?;
         add_text(files, &path, &file_format(row.format)?.restore(&side.markdown), &side.pictures);
+        // An export leaves Quorum, so it names no restricted successor.
+        let standing =
+            db::designs::find_standing(&self.db, design, None, self.clock.now()).await?.ok_or_else(|| Error::not_found("design"))?;
         for version in 1..=row.version {
             let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
             self.anonymise_deleted(&mut decision).await?;
             let risks = self.list_risks(design, Some(version)).await?;
             let current_summary = self.find_summary(design, version).await?;
+            let corrections = self.list_corrections((design, version), decision.summary.as_deref(), current_summary.as_ref()).await?;
             let text = export::decision(&Record {
+                standing: &standing,
+                corrections: &corrections,
                 current_summary: current_summary.as_ref(),
                 number: row.number,
                 version,
@@ -110,13 +113,13 @@ impl Service {
 
     /// It is the folder's README, unless the archive has its own.
     async fn export_index(&self, Grant { team, account, .. }: Grant) -> Result<ExportedFile> {
-        let mut lines = Vec::new();
-        for row in db::sources::list_designs(&self.db, (team, account), 1..=i32::MAX, false, None).await? {
-            let closed_as = row.closed_as.as_deref().filter(|_| row.version == 0).map(parse_enum).transpose()?;
-            let state = closed_as.map_or(parse_enum::<DesignState>(&row.state)?.label(), ClosedAs::label);
-            let state = if row.archived { "Archived" } else { state };
-            lines.push(IndexLine { number: row.number, path: path_of(&row), title: row.title, state, versions: row.version });
-        }
+        let rows = db::sources::list_designs(&self.db, (team, account), 1..=i32::MAX, false, None).await?;
+        let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+        let mut standings = db::designs::load_standings(&self.db, &ids, None, self.clock.now()).await?;
+        let line = |row: InventoryRow| {
+            Some(IndexLine { number: row.number, path: path_of(&row), standing: standings.remove(&row.id)?, title: row.title })
+        };
+        let lines: Vec<IndexLine> = rows.into_iter().filter_map(line).collect();
         let kept = db::kept_files::list_fingerprints(&self.db, team, account).await?;
         let is_taken =
             kept.iter().map(|(path, _)| path).chain(lines.iter().map(|line| &line.path)).any(|path| path.eq_ignore_ascii_case("README.md"));

@@ -81,7 +81,7 @@ pub async fn accept(change: &mut Change, arrival: &Arrival, summary: &str, outco
     }
     decide(change, arrival, 0, summary, outcomes).await?;
     let context = db::context::find(&mut *change.tx, *proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-    Ok(db::context::mark_merged(&mut change.tx, &context, 1).await?)
+    Ok(db::context::mark_merged(&mut change.tx, &context, 1, DesignState::Accepted).await?)
 }
 
 /// Stores the revision, the version and the decision for the text that the log has at `seq`.

@@ -1,13 +1,14 @@
-//! A design's lifecycle after its merge (implemented, superseded, withdrawn, restored), and its review date.
+//! A design's lifecycle after its merge: implemented, superseded, withdrawn and reinstated.
 
-use api::designs::{ChangeDesignState, SetReviewBy};
+use api::designs::ChangeDesignState;
 use async_trait::async_trait;
 use db::designs::LockedDesign;
 use model::account::Caller;
 use model::design::DesignState;
-use model::inbox::{Decided, InboxDetail, MentionContext};
+use model::ids::{DesignId, ProposalId};
+use model::inbox::{Decided, InboxDetail, InboxReason, MentionContext};
 use model::input::text_fields;
-use model::lifecycle::{is_in_effect, transitions};
+use model::lifecycle::{is_in_effect, is_retired, transitions};
 use model::role::Permission;
 use serde_json::json;
 
@@ -15,6 +16,9 @@ use crate::change::Change;
 use crate::library::history::Event;
 use crate::writing::state::require_not_archived;
 use crate::{Error, Handle, Result, Service, access};
+
+/// Far more than a design has.
+const MAX_PROPOSALS: i64 = 1_000;
 
 #[async_trait]
 impl Handle<ChangeDesignState> for Service {
@@ -48,14 +52,13 @@ impl Change {
     ) -> Result<()> {
         let LockedDesign { id: design, number, .. } = *current;
         db::designs::update_state(&mut self.tx, design, to, successor.map(|successor| successor.id), self.at).await?;
-        // An inbox entry always belongs to a proposal.
-        if let Some(newest) = db::proposals::list(&mut *self.tx, design, None, 1).await?.pop() {
-            self.notify_named(newest.id, MentionContext::State, reason, &[]).await?;
-            if let Some(decided) = Decided::by_state(to) {
-                let (within, quote) = (Some(MentionContext::State), Some(render::strip_mentions(reason)));
-                self.tell_authors(newest.id, decided, InboxDetail { within, quote, ..InboxDetail::default() }).await?;
-            }
+        if is_in_effect(to) {
+            db::designs::update_built(&mut self.tx, design, to == DesignState::Implemented, self.at).await?;
         }
+        if is_retired(to) {
+            self.restart_recheck(design).await?;
+        }
+        self.announce_state(design, to, reason).await?;
         let successor = successor.map(|successor| successor.number);
         self.record(design, &Event::StateChanged { state: to, successor, reason: reason.into() });
         let what = json!({
@@ -64,28 +67,27 @@ impl Change {
         self.audit("state_changed", what);
         Ok(())
     }
-}
 
-#[async_trait]
-impl Handle<SetReviewBy> for Service {
-    async fn handle(&self, caller: &Caller, SetReviewBy { team, number, date }: SetReviewBy) -> Result<()> {
-        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Write).await?;
-        let (mut change, current) = self.change_design(grant, design).await?;
-        if !is_in_effect(current.state) {
-            let message =
-                format!("This design is {}. Only an accepted or implemented design can have a re-check date.", current.state.as_str());
-            return Err(Error::conflict("not-accepted", message));
+    /// Tells the owner, the authors and the approvers, and refreshes the inboxes that the new state pauses or resumes.
+    async fn announce_state(&mut self, design: DesignId, to: DesignState, reason: &str) -> Result<()> {
+        let proposals: Vec<ProposalId> =
+            db::proposals::list(&mut *self.tx, design, None, MAX_PROPOSALS).await?.iter().map(|one| one.id).collect();
+        // An inbox entry always belongs to a proposal.
+        let Some(&newest) = proposals.first() else { return Ok(()) };
+        self.notify_named(newest, MentionContext::State, reason, &[]).await?;
+        let (decided, built) = (Decided::by_state(to), to == DesignState::Implemented);
+        if decided.is_some() || built {
+            let (within, quote) = (Some(MentionContext::State), Some(render::strip_mentions(reason)));
+            let detail = InboxDetail { within, quote, decided, built, ..InboxDetail::default() };
+            let news = self.notification(newest, InboxReason::DesignChanged, &detail);
+            db::inbox::insert_decision(&mut self.tx, news).await?;
         }
-        db::designs::update_review_by(&mut change.tx, design, date, change.at).await?;
-        let date = date.map(|date| date.to_string());
-        change.audit("review_date_set", json!({ "design": design, "number": number, "title": current.title, "review_by": date }));
-        change.record(design, &Event::ReviewDateSet { by: date });
-        change.commit().await
+        self.refresh_inboxes(&proposals).await
     }
 }
 
 /// Returns the permission that a state change needs, or fails if the change is not allowed.
-fn required_permission(design: &LockedDesign, to: DesignState) -> Result<Permission> {
+pub(super) fn required_permission(design: &LockedDesign, to: DesignState) -> Result<Permission> {
     let steps = transitions(design.state, design.version > 0);
     let found = steps.iter().find(|(state, _)| *state == to).map(|(_, step_permission)| *step_permission);
     found.ok_or_else(|| {

@@ -51,7 +51,7 @@ impl Handle<ListActiveDesigns> for Service {
         let browse = Browse { team, viewer: caller.account, query: &query, by_proposal: &[], at };
         let (listed, _) = db::designs::list_matching(&self.db, &browse, None, Some(PAGE_SIZE)).await?;
         let ids: Vec<Uuid> = listed.into_iter().map(|(id, _)| id).collect();
-        let mut designs = db::designs::load_summaries(&self.db, &ids, at).await?;
+        let mut designs = db::designs::load_summaries(&self.db, &ids, caller.account, at).await?;
         self.add_statuses(&mut designs).await?;
         Ok(designs)
     }
@@ -77,6 +77,6 @@ impl Service {
         let listed = db::designs::list_recent(&self.db, team, caller.account, filter, after, PAGE_SIZE + 1, at).await?;
         let (listed, next) = keyset::page(listed, PAGE_SIZE, |last| keyset::time_cursor(last.changed, last.id.0));
         let ids: Vec<Uuid> = listed.iter().map(|listed| listed.id.0).collect();
-        Ok(Page { items: db::designs::load_summaries(&self.db, &ids, at).await?, next })
+        Ok(Page { items: db::designs::load_summaries(&self.db, &ids, caller.account, at).await?, next })
     }
 }

@@ -6,7 +6,7 @@ use bus::Hint;
 use db::attachments::Parent;
 use db::locks::TeamLock;
 use model::account::Caller;
-use model::decision::{MAX_SUMMARY, MAX_WORDS, Risk, Standing, ThreadOutcome};
+use model::decision::{Decisions, MAX_SUMMARY, MAX_WORDS, Risk, ThreadOutcome};
 use model::design::DesignState;
 use model::ids::{DesignId, ProposalId, TeamId, ThreadId};
 use model::lifecycle::ForeignDesign;
@@ -46,8 +46,8 @@ impl Handle<MoveDesign> for Service {
         let from = ForeignDesign { team: self.slug_of(here.team).await?, number };
         let to = self.slug_of(there.team).await?;
         let arrival = self.prepare_move((here, there), (design, version), &from).await?;
-        let standing = self.load_standing(here, design).await?;
-        let names = self.find_numbers(here, references_in([carried_words(&arrival, &standing).as_str()])).await?;
+        let decisions = self.load_decisions(here, design).await?;
+        let names = self.find_numbers(here, references_in([carried_words(&arrival, &decisions).as_str()])).await?;
 
         let (mut change, current) = self.change_design(here, design).await?;
         if require_settled(&mut change, design).await? != version {
@@ -55,7 +55,7 @@ impl Handle<MoveDesign> for Service {
         }
         // Taking a number updates the team's row.
         let mut change = change.confirm(there, TeamLock::Members).await?;
-        let number = insert_copy(&mut change, &arrival, (here.team, design), current.state, &standing).await?;
+        let number = insert_copy(&mut change, &arrival, (here.team, design), current.state, &decisions).await?;
         let moved = ForeignDesign { team: to, number };
         db::moves::carry_names(&mut change.tx, design, arrival.design, names).await?;
         db::designs::update_moved(&mut change.tx, design, arrival.design).await?;
@@ -137,7 +137,7 @@ async fn insert_copy(
     arrival: &Arrival,
     (old_team, old): (TeamId, DesignId),
     state: DesignState,
-    standing: &Standing,
+    decisions: &Decisions,
 ) -> Result<i32> {
     let (Arrival { design, proposal, title, at, .. }, team, by) = (arrival, change.by.team, change.by.account);
     let row = db::designs::find(&mut *change.tx, old).await?.ok_or_else(|| Error::not_found("design"))?;
@@ -160,8 +160,8 @@ async fn insert_copy(
     db::proposals::insert(&mut change.tx, first).await?;
     db::attachments::copy(&mut change.tx, old, (team, *design)).await?;
     let carry = |risk: &Risk| ThreadOutcome::risk(ThreadId(fresh_id()), shorten(&risk.words, MAX_WORDS));
-    let risks: Vec<ThreadOutcome> = standing.risks.iter().filter(|risk| risk.retired.is_none()).map(carry).collect();
-    states::accept(change, arrival, &summarise(standing), &risks).await?;
+    let risks: Vec<ThreadOutcome> = decisions.risks.iter().filter(|risk| risk.retired.is_none()).map(carry).collect();
+    states::accept(change, arrival, &summarise(decisions), &risks).await?;
     if state != DesignState::Accepted {
         db::designs::update_state(&mut change.tx, *design, state, None, *at).await?;
     }
@@ -169,14 +169,14 @@ async fn insert_copy(
 }
 
 /// Returns all the words that move, and so may refer to designs of the old team.
-fn carried_words(arrival: &Arrival, standing: &Standing) -> String {
-    let risks: Vec<&str> = standing.risks.iter().filter(|risk| risk.retired.is_none()).map(|risk| risk.words.as_str()).collect();
-    format!("{}\n{}\n{}\n{}", arrival.title, arrival.file.text, summarise(standing), risks.join("\n"))
+fn carried_words(arrival: &Arrival, decisions: &Decisions) -> String {
+    let risks: Vec<&str> = decisions.risks.iter().filter(|risk| risk.retired.is_none()).map(|risk| risk.words.as_str()).collect();
+    format!("{}\n{}\n{}\n{}", arrival.title, arrival.file.text, summarise(decisions), risks.join("\n"))
 }
 
 /// Returns the amendments since the newest summary, newest first, and then that summary, because the new design has only one decision.
 /// The newest amendment holds today, so the summary gives up half of the room and the oldest amendments go first.
-fn summarise(Standing { first, summary, amendments, .. }: &Standing) -> String {
+fn summarise(Decisions { first, summary, amendments, .. }: &Decisions) -> String {
     let (version, words) = summary.as_ref().map_or((1, first.as_ref().map_or("", |first| &first.summary)), |one| (one.version, &one.words));
     let amendments: Vec<_> = amendments.iter().filter(|one| one.version > version).collect();
     let earlier =

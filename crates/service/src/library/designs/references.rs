@@ -31,21 +31,24 @@ impl Handle<GetDesignCards> for Service {
         if numbers.len() > MAX_CARDS {
             return Err(Error::invalid("numbers", "Request at most 100 designs at once."));
         }
-        self.cards_with_statuses(db::designs::list_cards(&self.db, grant.team, caller.account, &numbers).await?).await
+        self.cards_with_statuses(db::designs::list_cards(&self.db, grant.team, caller.account, &numbers, self.clock.now()).await?).await
     }
 }
 
 #[async_trait]
 impl Handle<FindDesigns> for Service {
-    async fn handle(&self, caller: &Caller, FindDesigns { team, like: search }: FindDesigns) -> Result<Vec<DesignCard>> {
+    async fn handle(&self, caller: &Caller, FindDesigns { team, like: search, in_effect }: FindDesigns) -> Result<Vec<DesignCard>> {
         let grant = self.authorize_team(caller, &team, Permission::Read).await?;
         self.charge(caller, Cost::Search)?;
         let typed = fold(&search.chars().take(MAX_QUERY_CHARS).collect::<String>());
         let words: Vec<String> = typed.split_whitespace().map(str::to_owned).collect();
         let number = typed.trim();
         let number = (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(number);
-        self.cards_with_statuses(db::designs::search_cards(&self.db, grant.team, caller.account, number, &words, MAX_COMPLETIONS).await?)
-            .await
+        self.cards_with_statuses(
+            db::designs::search_cards(&self.db, grant.team, caller.account, (number, &words), in_effect, MAX_COMPLETIONS, self.clock.now())
+                .await?,
+        )
+        .await
     }
 }
 
@@ -55,8 +58,16 @@ impl Handle<ListBacklinks> for Service {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
         let cursor = after.as_deref().map(|cursor| cursor.split_once('.').unwrap_or((cursor, "")));
         let before = cursor.map(|(number, team)| keyset::parse_number(number).map(|number| (number, team))).transpose()?;
-        let rows =
-            db::backlinks::list(&self.db, (grant.team, design), caller.account, caller.token.is_none(), before, PAGE_SIZE + 1).await?;
+        let rows = db::backlinks::list(
+            &self.db,
+            (grant.team, design),
+            caller.account,
+            caller.token.is_none(),
+            before,
+            PAGE_SIZE + 1,
+            self.clock.now(),
+        )
+        .await?;
         let (items, next) = keyset::page(rows, PAGE_SIZE, |Backlink { number, team, .. }| match team {
             Some(team) => format!("{number}.{team}"),
             None => number.to_string(),

@@ -1,16 +1,14 @@
-//! What can happen to a design: each event with its history row and its sentence.
+//! What can happen to a design: each event with its history row.
 
 use db::context::ProposalContext;
 use db::history::NewHistoryRow;
 use model::design::DesignState;
 use model::gate::RequirementName;
 use model::ids::{AccountId, DesignId, ProposalId, RiskId, TeamId};
-use model::invisible::spell_out;
 use model::policy::Policy;
 use model::practice::DesignKind;
 use model::proposal::ClosedAs;
 use model::review::Verdict;
-use model::sentence::{join_with_others, say_stored_date};
 use platform::clock::fresh_id;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -70,6 +68,9 @@ pub enum Event {
     Merged {
         revision: i32,
         version: i32,
+        /// Set if the new version was declared built, or the design was implemented before.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        built: Option<bool>,
     },
     /// `version` is the one whose merge accepted it.
     RiskRetired {
@@ -80,6 +81,26 @@ pub enum Event {
     Summarised {
         version: i32,
         words: String,
+    },
+    /// `version` is the one for which the earlier words were first written.
+    SummaryCorrected {
+        version: i32,
+        earlier: String,
+        words: String,
+    },
+    /// Somebody opened the proposal to describe what was really built.
+    BuiltDifferently {
+        reason: String,
+    },
+    /// A re-check found that a version still holds. `next` is the date of the next one.
+    Confirmed {
+        version: i32,
+        next: Option<String>,
+    },
+    FollowUpChanged {
+        account: AccountId,
+        name: String,
+        due: String,
     },
     /// Quorum applied a newly accepted version to an open proposal.
     Arrived {
@@ -189,69 +210,6 @@ pub enum Event {
 }
 
 impl Event {
-    /// The words after the actor's name. `proposal` is the title of the proposal that it happened to, if that needs naming.
-    pub fn sentence(&self, proposal: Option<&str>) -> String {
-        let it = proposal.map_or_else(|| "it".to_owned(), |title| format!("“{}”", spell_out(title)));
-        let of = proposal.map(|_| format!(" of {it}")).unwrap_or_default();
-        match self {
-            Self::Created { template } if template.is_empty() => "created it".into(),
-            Self::Created { template } => format!("created it from the template “{template}”"),
-            Self::Imported { title } => format!("imported it as “{title}”"),
-            Self::ImportCorrected { changes } => format!("corrected the import: {changes}"),
-            Self::ImportUndone => "undid the import".into(),
-            Self::Renamed { from, to } => format!("renamed {it} from “{from}” to “{to}”"),
-            Self::Proposed { title } => format!("opened the proposal “{title}”"),
-            Self::Sent { revision } => format!("sent revision {revision}{of} for review"),
-            Self::Reviewed { revision, verdict } => format!("{} revision {revision}{of}", verdict.past_tense()),
-            Self::Edited => format!("changed the text{of}"),
-            Self::Held => format!("held the text{of}"),
-            Self::Released => format!("released the text{of}"),
-            Self::TextRestored { to, .. } => format!("restored the text{of} to {to}"),
-            Self::Closed { reason, closed_as } => format!("{} {it}: {reason}", closed_as.map_or("closed", ClosedAs::as_str)),
-            Self::Reopened => format!("reopened {it}"),
-            Self::Merged { revision, version: 1 } => format!("merged revision {revision}{of}"),
-            Self::Merged { revision, version } => format!("merged revision {revision}{of} as amendment v{version}"),
-            Self::RiskRetired { reason, .. } => format!("retired a risk: {reason}"),
-            Self::Summarised { version, words } => format!("said what holds after amendment v{version}: {words}"),
-            Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
-            Self::ConflictResolved { version, resolution } => describe_conflict(&of, *version, resolution),
-            Self::StateChanged { state, successor, reason } => {
-                let successor = successor.map(|number| format!(" by D-{number}")).unwrap_or_default();
-                let colon = if reason.is_empty() { "" } else { ": " };
-                format!("marked it as {}{successor}{colon}{reason}", state.label().to_lowercase())
-            }
-            Self::ReviewDateSet { by: Some(date) } => format!("set the re-check date to {}", say_stored_date(date)),
-            Self::ReviewDateSet { by: None } => "removed the re-check date".into(),
-            Self::Overrode { revision, requirement, reason } => {
-                format!("overrode “{}” for revision {revision}{of}: {reason}", requirement.title())
-            }
-            Self::OverrideRemoved { requirement } => format!("removed the override of “{}” for {it}", requirement.title()),
-            Self::PictureSet { path, .. } => format!("changed the picture {path} in {it}"),
-            Self::AuthorsNamed { names, from_file, .. } => describe_authors(names, *from_file, &of),
-            Self::PolicySet { own: Some(policy) } => format!("gave it its own rules: a merge needs {}", policy.describe()),
-            Self::PolicySet { own: None } => "switched it back to the team's rules".into(),
-            Self::OwnerChanged { heading, name, owns: true, .. } => format!("made {name} an owner of “{heading}”"),
-            Self::OwnerChanged { heading, name, owns: false, .. } => format!("removed {name} as an owner of “{heading}”"),
-            Self::OwnerSet { name, .. } => format!("made {name} its owner"),
-            Self::HandedOver { name, .. } => format!("handed somebody’s part in it over to {name}"),
-            Self::MovedAway { to } => format!("moved it to {to}"),
-            Self::MovedHere { from } => format!("moved it here from {from}"),
-            Self::Labelled { labels } => describe_labels(labels),
-            Self::KindSet { kind, title } => match title.as_deref().or_else(|| (*kind)?.built_in_name()) {
-                Some(name) => format!("set its checklist to “{name}”"),
-                None => "removed its checklist".into(),
-            },
-            Self::Restricted => "restricted it to its readers".into(),
-            Self::Unrestricted => "opened it to the whole team".into(),
-            Self::ReaderChanged { name, reads: true, .. } => format!("added {name} as a reader"),
-            Self::ReaderChanged { name, reads: false, .. } => format!("removed {name} as a reader"),
-            Self::ReaderJoined => "added themselves as a reader".into(),
-            Self::Archived => "archived it".into(),
-            Self::Unarchived => "unarchived it".into(),
-            Self::Unknown { verb } => format!("did something to {it} that this release of Quorum does not know ({verb})"),
-        }
-    }
-
     /// Whether it changes what a merge needs, what holds or who can read, and so also goes into the audit log.
     pub fn is_audited(&self) -> bool {
         matches!(
@@ -260,6 +218,8 @@ impl Event {
                 | Self::OverrideRemoved { .. }
                 | Self::RiskRetired { .. }
                 | Self::Summarised { .. }
+                | Self::SummaryCorrected { .. }
+                | Self::Confirmed { .. }
                 | Self::ImportUndone
                 | Self::AuthorsNamed { .. }
                 | Self::PolicySet { .. }
@@ -303,26 +263,6 @@ impl Event {
     }
 }
 
-fn describe_authors(names: &[String], from_file: bool, of: &str) -> String {
-    let who = if names.is_empty() { "no other member".into() } else { join_with_others(names.to_vec(), 0) };
-    format!("recorded that {who} wrote the text{of} that {}", if from_file { "came from a file" } else { "the backup lacked" })
-}
-
-fn describe_labels(labels: &[String]) -> String {
-    if labels.is_empty() {
-        return "removed its labels".into();
-    }
-    format!("labelled it {}", join_with_others(labels.iter().map(|label| format!("#{label}")).collect(), 0))
-}
-
-fn describe_resolution(resolution: &str) -> &'static str {
-    match resolution {
-        "mine" => "keeping the proposal's words",
-        "theirs" => "taking the accepted words",
-        _ => "writing the passage anew",
-    }
-}
-
 /// The design, or the proposal of a design, that an event happened to.
 #[derive(Clone, Copy)]
 pub(crate) struct Subject {
@@ -340,8 +280,4 @@ impl From<&ProposalContext> for Subject {
     fn from(context: &ProposalContext) -> Self {
         Self { design: context.design, proposal: Some(context.proposal) }
     }
-}
-
-fn describe_conflict(of: &str, version: i32, resolution: &str) -> String {
-    format!("resolved a conflict{of} with amendment v{version} by {}", describe_resolution(resolution))
 }

@@ -7,16 +7,14 @@ use model::account::Person;
 use model::design::{DesignState, DesignSummary};
 use model::ids::ProposalId;
 use model::invisible::spell_out;
-use model::listing::{ListedRow, RowNote, RowStatus, StatusFilter, When, Words};
+use model::listing::{ListedRow, RowNote, StatusFilter, When, Words};
 use model::next_step::StepFacts;
-use model::proposal::ProposalState;
 use model::search::SearchResult;
 use model::sentence::truncate_quote;
 use model::status::Status;
 use time::OffsetDateTime;
 
 use crate::notifications::links::proposal_address;
-use crate::review::decisions::words::leading_line;
 
 /// More than the widest row shows.
 const MAX_LINE_CHARS: usize = 200;
@@ -37,25 +35,23 @@ impl RowWriter<'_> {
     ) -> ListedRow {
         if let Some(current) = &mut design.current {
             current.status = statuses.get(&current.id).copied().unwrap_or(current.status);
+            design.stage = design.stage.reviewed(current.status);
         }
         let is_untouched = design.imported.as_ref().is_some_and(|imported| imported.is_untouched);
         let waiting = || {
             let current = design.current.as_ref().filter(|current| !(is_untouched && current.status == Status::Draft))?;
             Some(steps.get(&current.id)?.waits_for(current.status, line.due, self.team.today))
         };
-        let superseded = line.successor.zip(line.successor_title.as_ref());
-        let words = superseded
-            .map(|(number, title)| format!("Superseded by {}, {title}", self.name(number)))
-            .or_else(waiting)
-            .or_else(|| line.decision.as_deref().map(|words| leading_line(words, line.amended_on)))
-            .or_else(|| line.first_sentence.clone());
+        let written = Some(render::strip_markup(&design.standing.dated_words())).filter(|words| !words.is_empty());
+        let words =
+            waiting().unwrap_or_else(|| design.standing.line_with(&written.or_else(|| line.first_sentence.clone()).unwrap_or_default()));
         let row = self.plain(&design, line, design.changed);
         let note = match design.state {
             DesignState::Proposed => None,
-            _ => open_proposals(&row.link, line, statuses),
+            _ => open_proposals(&row.link, line, statuses, design.standing.end.is_some()),
         };
         ListedRow {
-            line: Words::Plain(truncate_quote(&words.unwrap_or_default(), MAX_LINE_CHARS)),
+            line: Words::Plain(truncate_quote(&words, MAX_LINE_CHARS)),
             notes: note.into_iter().chain(design.overdue.then_some(RowNote::RecheckOverdue)).collect(),
             ..row
         }
@@ -66,8 +62,7 @@ impl RowWriter<'_> {
         let missing = (!missing.is_empty()).then_some(RowNote::Missing(missing));
         let row = ListedRow { link, ..self.plain(&design, line, at) };
         let Some(comment) = comment else {
-            let superseded = line.successor.map(|number| RowNote::Plain(format!("Superseded by {}.", self.name(number))));
-            let notes = superseded.into_iter().chain(missing).collect();
+            let notes = missing.into_iter().collect();
             return ListedRow { title: Words::Marked(title_html), line: Words::Marked(detail_html), notes, ..row };
         };
         let mut title = String::new();
@@ -84,7 +79,8 @@ impl RowWriter<'_> {
             author: Some(comment.by),
             title: Words::Marked(format!("“{title_html}”")),
             line: Words::Marked(place),
-            notes: missing.into_iter().collect(),
+            notes: design.standing.notice().map(RowNote::Plain).into_iter().chain(missing).collect(),
+            stage: None,
             status: None,
             when: When::At(at),
             ..row
@@ -107,7 +103,8 @@ impl RowWriter<'_> {
             is_restricted: line.restricted,
             line: Words::Plain(String::new()),
             notes: Vec::new(),
-            status: Some(status(design)),
+            stage: Some(design.stage),
+            status: Some(design.stage.row_status(design.state)),
             when: untouched.map_or(When::At(at), |imported| When::Dated(imported.short_date().unwrap_or_default())),
         }
     }
@@ -117,21 +114,17 @@ impl RowWriter<'_> {
     }
 }
 
-fn status(design: &DesignSummary) -> RowStatus {
-    match (design.closed_as, &design.current) {
-        (Some(_), _) => RowStatus::Proposal(Status::of(ProposalState::Closed, design.closed_as)),
-        (None, Some(current)) if design.state == DesignState::Proposed => RowStatus::Proposal(current.status.shown(current.awaited)),
-        _ => RowStatus::Design(design.state),
-    }
-}
-
 /// Counts them by their filters, so that the row shows why it passes one. A single proposal is linked to directly.
-fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId, Status>) -> Option<RowNote> {
+fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId, Status>, is_paused: bool) -> Option<RowNote> {
     let address = match line.proposals.0.as_slice() {
         [] => return None,
         [only] => proposal_address(design, only.number),
         _ => format!("{design}?details=open"),
     };
+    if is_paused {
+        let count = line.proposals.0.len();
+        return Some(RowNote::Link(format!("{count} proposal{} paused", if count == 1 { "" } else { "s" }), address));
+    }
     let all = line.proposals.0.iter().map(|open| statuses.get(&open.id).copied().unwrap_or(Status::of(open.state, None)));
     let all: Vec<StatusFilter> = all.map(StatusFilter::of).collect();
     let mut parts = Vec::new();

@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use model::ids::AccountId;
 use model::search::{SearchResult, TeamTotal};
 use uuid::Uuid;
 
@@ -11,6 +12,7 @@ use super::reading::{Reading, Subject};
 use super::row::RowWriter;
 use super::score::{Candidate, Weights, has_required};
 use super::shelf::Shelf;
+use super::successors::lead_with_successors;
 use crate::{Result, Service};
 
 /// The most texts that one search reads for a phrase that they turn out to lack.
@@ -49,8 +51,14 @@ impl Ranking {
             all.filter(|candidate| !self.is_by_design || seen.insert((candidate.key.shelf, candidate.key.number))).collect();
         if let Some(order) = &self.order {
             rows.sort_by_cached_key(|row| (order.get(&row.key.number).copied(), !row.key.is_design()));
+            return rows;
         }
-        rows
+        let is_named = |shelf, number| self.named.contains(&Key { shelf, number, remark: 0 });
+        lead_with_successors(
+            rows,
+            |key| (self.is_by_design || key.is_design()) && !is_named(key.shelf, key.number),
+            |(shelf, number)| self.shelves[shelf].successor(number).filter(|new| !is_named(shelf, *new)).map(|new| (shelf, new)),
+        )
     }
 
     pub fn totals(&self, rows: &[Candidate]) -> Vec<TeamTotal> {
@@ -102,6 +110,7 @@ impl Service {
 
     pub(super) async fn load_rows(
         &self,
+        viewer: AccountId,
         ranking: &Ranking,
         rows: &[Candidate],
         mut readings: HashMap<Key, Reading>,
@@ -126,7 +135,7 @@ impl Service {
             }
         }
         let ids: Vec<Uuid> = lines.values().map(|line| line.design).collect();
-        let mut designs = db::designs::load_summaries(&self.db, &ids, self.clock.now()).await?;
+        let mut designs = db::designs::load_summaries(&self.db, &ids, viewer, self.clock.now()).await?;
         self.add_statuses(&mut designs).await?;
 
         let writer = RowWriter { typed, query, weights: &weights.words };

@@ -62,17 +62,23 @@ impl Handle<ListRelatedDesigns> for Service {
         let best = self.find_alike(&readable, &terms).await?;
         let numbers: Vec<i32> = best.iter().map(|(number, _)| *number).collect();
         let lines = db::ranking::list_decision_lines(&self.db, team, &numbers).await?;
+        let ids: Vec<_> = lines.iter().map(|line| line.design).collect();
+        let mut standings = db::designs::load_standings(&self.db, &ids, Some(caller.account), self.clock.now()).await?;
         let describe = |(number, score): (i32, f64)| {
             let line = lines.iter().find(|line| line.number == number)?;
+            let standing = standings.remove(&line.design)?;
+            let (today, decision) = (words_of_today(&standing), decision_words(line).unwrap_or_else(|| line.opening.clone()));
             Some(EarlierDecision {
                 at: decided_at(line)?,
                 is_undated: line.is_undated,
                 number,
                 title: line.title.clone(),
-                state: line.state,
-                closed_as: line.closed_as,
-                today: words_of_today(line),
-                decision: decision_words(line).unwrap_or_else(|| line.opening.clone()),
+                state: standing.state,
+                closed_as: standing.closed_as,
+                line: standing.line_with(today.as_ref().unwrap_or(&decision)),
+                today,
+                decision,
+                standing,
                 link: design_address(&readable.slug, number),
                 score,
             })

@@ -6,6 +6,7 @@ use db::ranking::{DecisionLine, IndexedRemark, TextPlace};
 use model::design::DesignSummary;
 use model::search::{FoundComment, HitKind, SearchHit, SearchResult};
 use model::sentence::truncate_quote;
+use model::standing::{Source, Standing};
 use render::LineKind;
 use render::search::words;
 use time::{Date, Month, OffsetDateTime};
@@ -16,7 +17,6 @@ use super::marks::{Found, Marked, Marker};
 use super::query::Query;
 use super::reading::{Passage, Reading, Subject};
 use crate::notifications::links::proposal_address;
-use crate::review::decisions::words::leading_line;
 
 /// Enough words to tell a passage from others that have the same found words.
 const NEAR_WORDS: usize = 12;
@@ -38,12 +38,12 @@ impl RowWriter<'_> {
             team: team.to_owned(),
             link: design_address(team, design.number),
             at: decided_at(line).unwrap_or(design.changed),
+            today: words_of_today(&design.standing),
             design,
             comment: None,
             title_html: String::new(),
             detail_html: String::new(),
             decision: decision_words(line),
-            today: words_of_today(line),
             missing: self.missing(reading.found),
             score,
         };
@@ -51,7 +51,8 @@ impl RowWriter<'_> {
             Subject::Design { title, passage, accepted } => {
                 self.describe_design(&mut row, title, passage.as_ref(), &line.opening);
                 let current = passage.as_ref().filter(|passage| !matches!(passage.place, TextPlace::Decision(_))).or(accepted.as_deref());
-                self.show_what_holds(&mut row, title, current, line.amended_on.is_none());
+                self.show_what_holds(&mut row, title, current);
+                row.detail_html = introduce(&row.design.standing, &row.detail_html);
             }
             Subject::Remark { remark, body, quote } => {
                 let hit = self.remark_hit(&row.link, remark, body);
@@ -92,7 +93,8 @@ impl RowWriter<'_> {
     }
 
     /// An amended design is found by its old decisions too, but shows only its leading words or a passage, and opens there.
-    fn show_what_holds(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, has_summary: bool) {
+    fn show_what_holds(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>) {
+        let has_summary = row.design.standing.words.as_ref().is_some_and(|words| words.source == Source::Summary);
         let mut marker = Marker::new(self.query);
         let Some(today) = row.today.as_deref().map(|words| marker.mark(words)) else { return };
         let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
@@ -181,8 +183,16 @@ pub(super) fn decision_words(line: &DecisionLine) -> Option<String> {
     line.words.as_deref().map(|words| truncate_quote(&render::strip_markup(words), 2 * MAX_LINE_CHARS))
 }
 
-pub(super) fn words_of_today(line: &DecisionLine) -> Option<String> {
-    line.today.as_deref().map(|words| truncate_quote(&leading_line(words, line.amended_on), 2 * MAX_LINE_CHARS))
+/// Returns the leading words of an amended design.
+pub(super) fn words_of_today(standing: &Standing) -> Option<String> {
+    (standing.version > 1).then(|| truncate_quote(&render::strip_markup(&standing.dated_words()), 2 * MAX_LINE_CHARS))
+}
+
+/// [`Standing::introduce`] for HTML.
+fn introduce(standing: &Standing, html: &str) -> String {
+    let (whole, mut escaped) = (standing.introduce(html), String::new());
+    render::escape::content(&mut escaped, &whole[..whole.len() - html.len()]);
+    escaped + html
 }
 
 /// An imported design was decided when its file says, not when it was imported.

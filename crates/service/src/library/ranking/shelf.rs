@@ -24,6 +24,8 @@ pub(super) struct Shelf {
     /// The readable designs in the index, by number.
     pub designs: HashMap<i32, Shelved>,
     hidden: Vec<i32>,
+    /// The number of each superseded design's successor.
+    successors: HashMap<i32, i32>,
     /// False while some readable design has never been indexed.
     pub is_complete: bool,
 }
@@ -47,7 +49,13 @@ impl Shelf {
             designs.entry(number).and_modify(|design| design.is_wanted = false);
         }
         let is_complete = i64::try_from(designs.len() + index.hidden.len()) == Ok(index.count);
-        Self { team, slug: slug.to_owned(), designs, hidden: index.hidden, is_complete }
+        let successors = index.superseded.into_iter().zip(index.successors).collect();
+        Self { team, slug: slug.to_owned(), designs, hidden: index.hidden, successors, is_complete }
+    }
+
+    /// Returns the design that replaced this one, if it is readable and passes the filter.
+    pub fn successor(&self, number: i32) -> Option<i32> {
+        self.successors.get(&number).copied().filter(|successor| self.designs.get(successor).is_some_and(|design| design.is_wanted))
     }
 
     /// Leaves a design out of all results and figures.

@@ -1,5 +1,6 @@
 //! Composes the e-mail about an account's new entries.
 
+use db::inbox::InboxRow;
 use db::mailing::UnsentEntry;
 use mail::Email;
 use model::ids::AccountId;
@@ -23,15 +24,17 @@ impl Service {
         let mut groups = self.group_entries(unsent).await?;
         let (count, links) = (groups.len(), &self.config.links);
         let Some(&Group { proposal, .. }) = groups.first() else { return Ok(None) };
-        let rest = groups.split_off(if count <= MAX_SEPARATE { 1 } else { count.min(MAX_LISTED) });
+        // Reminders that come together share one e-mail, as all of them do after an upgrade or a long stop.
+        let is_separate = count <= MAX_SEPARATE && groups.iter().filter(|group| group.rows.iter().any(InboxRow::is_automatic)).count() < 2;
+        let rest = groups.split_off(if is_separate { 1 } else { count.min(MAX_LISTED) });
         let mut messages = self.write_messages(account, groups, unsent).await?;
-        if count <= MAX_SEPARATE {
+        if is_separate {
             unsent.retain(|entry| rest.iter().all(|group| group.proposal != entry.proposal));
         }
         let Some(Message { subject, reason, .. }) = messages.first() else { return Ok(None) };
         let unsubscribe = links.unsubscribe(key);
         let mut footer = vec![Span::link("Settings", &links.page("/settings/notifications")), Span::link("Unsubscribe", &unsubscribe)];
-        let email = if count <= MAX_SEPARATE {
+        let email = if is_separate {
             let earlier = db::mailing::find_earlier_mail(&self.db, account, proposal).await?;
             write(subject, &messages, reason, &footer).in_thread(proposal.0, earlier)
         } else {

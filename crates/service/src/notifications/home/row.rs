@@ -9,9 +9,11 @@ use model::inbox::{InboxItem, InboxReason, QuestionTurn};
 use model::next_step::{NextStep, STUCK_AFTER, Step, StepFacts};
 use model::role::Permission;
 use model::sentence::{say_day, truncate_quote};
+use model::standing::{LeadingWords, Moment, Source, Stage};
 use model::status::Status;
-use time::{Date, OffsetDateTime};
+use time::{Date, Duration, OffsetDateTime};
 
+use super::ENDED_FOR;
 use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
 use crate::notifications::inbox::inbox_item;
 use crate::notifications::links::proposal_address;
@@ -56,7 +58,9 @@ impl Listed<'_> {
     /// Returns whether the viewer has something to do. A step that they have marked as done counts only if nothing else would bring it up.
     fn needs_viewer(&self, turn: Option<&InboxRow>) -> bool {
         let asks = |turn: &InboxRow| {
-            turn.detail.question == Some(QuestionTurn::Asked) || turn.detail.look || turn.reason == InboxReason::AccessAsked
+            turn.detail.question == Some(QuestionTurn::Asked)
+                || turn.detail.look
+                || matches!(turn.reason, InboxReason::AccessAsked | InboxReason::Recheck)
         };
         let is_unannounced = |facts: &StepFacts| facts.viewer.drafts > 0 || facts.authors.is_empty() || self.status == Status::Draft;
         let has_step =
@@ -69,11 +73,13 @@ impl Listed<'_> {
         let Self { row, status, team, .. } = self;
         let awaited = *status == Status::Ready && self.facts.as_ref().is_some_and(|facts| !facts.awaited.is_empty());
         let (section, sentence) = match status.shown(awaited) {
+            Status::Accepted => (Section::Decided, self.say_what_holds()),
+            _ if row.standing.end.is_some() => (Section::Decided, quote(&row.standing.notice_with_reason().unwrap_or_default())),
             Status::Ready => (Section::Ready, self.with_next_step(self.facts.as_ref().and_then(StepFacts::sum_up_reviews))),
             Status::InReview | Status::ChangesRequested if self.is_stuck() => (Section::Stuck, self.with_next_step(None)),
             Status::Draft | Status::InReview | Status::ChangesRequested => (Section::Waiting, self.with_next_step(None)),
-            Status::Accepted | Status::Rejected | Status::Deferred | Status::Closed => {
-                (Section::Decided, quote(row.summary.as_deref().unwrap_or_default()))
+            Status::Rejected | Status::Deferred | Status::Closed => {
+                (Section::Decided, quote(row.close_reason.as_deref().unwrap_or_default()))
             }
         };
         let deadline = match section {
@@ -90,16 +96,18 @@ impl Listed<'_> {
             }
             _ => None,
         };
+        let news = self.news_of_design();
         HomeRow {
             proposal: ProposalId(row.id),
             section,
             by: row.by(),
-            title: row.title.clone(),
-            place: if row.is_change { format!("Changes D-{} · {}", row.design, team.name) } else { team.name.clone() },
+            title: if news.is_some() { &row.design_title } else { &row.title }.clone(),
+            place: if row.is_change && news.is_none() { format!("Changes D-{} · {}", row.design, team.name) } else { team.name.clone() },
             sentence,
             status: *status,
             awaited,
-            at: row.moved_at,
+            stage: self.stage(status.shown(awaited)),
+            at: news.map_or(row.moved_at, |news| news.at),
             deadline,
             link: if *status == Status::Accepted { self.design_link() } else { self.proposal_link() },
             action,
@@ -107,7 +115,38 @@ impl Listed<'_> {
         }
     }
 
+    /// A merged proposal has its design's stage, because its row says what holds today.
+    fn stage(&self, shown: Status) -> Stage {
+        if shown == Status::Accepted { self.row.standing.stage() } else { self.row.standing.stage_of_proposal(shown) }
+    }
+
+    /// Returns when the design was ended or lately built, if the row tells of that instead of a merge.
+    fn news_of_design(&self) -> Option<&Moment> {
+        let standing = &self.row.standing;
+        let built = standing.built.as_ref().filter(|_| standing.is_built()).and_then(|built| built.when.as_ref());
+        let built = built.filter(|built| built.at > self.row.moved_at && self.now - built.at < ENDED_FOR);
+        let news = standing.end.as_ref().map_or(built, |end| end.when.as_ref());
+        news.filter(|_| standing.version == 0 || self.row.version == Some(standing.version))
+    }
+
+    /// Returns the design's line, for the row of a merged proposal.
+    fn say_what_holds(&self) -> String {
+        let (standing, is_news) = (&self.row.standing, self.news_of_design().is_some());
+        let is_newest = self.row.version == Some(standing.version);
+        quote(&match &standing.words {
+            _ if standing.notice().is_some() => standing.line(),
+            _ if is_news => format!("Built as approved. {}", standing.line()),
+            // The row's title and time say already that these words are an amendment's.
+            Some(LeadingWords { text, .. }) if is_newest => text.clone(),
+            Some(LeadingWords { text, source: Source::Summary, .. }) => format!("Amended since. Now: {text}"),
+            _ => standing.line(),
+        })
+    }
+
     fn add_turn(&self, row: &mut HomeRow, turn: InboxRow) {
+        if turn.reason == InboxReason::Recheck {
+            return self.add_recheck(row, turn);
+        }
         if turn.detail.question.is_some() {
             return self.add_question(row, turn);
         }
@@ -135,6 +174,15 @@ impl Listed<'_> {
             row.action = Some(RowAction::Review);
             row.deadline = self.row.due.map(|due| self.deadline(due));
         }
+    }
+
+    fn add_recheck(&self, row: &mut HomeRow, turn: InboxRow) {
+        let InboxItem { title, link, at, .. } = inbox_item(turn);
+        (row.turn, row.at, row.title, row.link) = (true, at, title, link);
+        let Some(recheck) = &self.row.standing.recheck else { return };
+        row.sentence =
+            format!("Does it still hold? {}{}", recheck.sentence(), and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+        row.deadline = Some(self.deadline(self.row.today + Duration::days(recheck.days_left.into())));
     }
 
     /// The row is about the design, although the question is kept with one of its merged proposals.

@@ -53,7 +53,8 @@ pub(crate) fn describe_merge(version: i32) -> String {
 impl News {
     pub fn compose(&self, links: &Links) -> Message {
         let first @ InboxRow { team, design, title, detail, .. } = &self.rows[0];
-        let is_in_review = detail.within != Some(MentionContext::State) && detail.question.is_none();
+        let is_in_review =
+            detail.within != Some(MentionContext::State) && detail.question.is_none() && first.reason != InboxReason::Recheck;
         let revision = self.subject.revision.filter(|_| is_in_review).map(|number| format!(" · revision {number}")).unwrap_or_default();
         let headline = self.sentence(first);
         let says_more = |row: &&InboxRow| row.reason != InboxReason::Reply || row.detail.handed.is_some() || !self.is_quoted(row);
@@ -69,6 +70,7 @@ impl News {
             sections: others.into_iter().chain(self.sections(links)).collect(),
             reason: match first.reason {
                 InboxReason::Watched => "you watch this design",
+                InboxReason::Recheck => "you own this design, or it has no owner and you are an admin",
                 InboxReason::ReviewRequested => "you are a reviewer of this design",
                 _ if self.subject.is_author && first.proposal == FIRST_PROPOSAL => "you wrote this design",
                 _ if self.subject.is_author => "you wrote this change",
@@ -81,6 +83,14 @@ impl News {
     /// Returns the sentence about what comes next, and the label and address of the button.
     fn next(&self, links: &Links) -> (Option<String>, &'static str, String) {
         let first @ InboxRow { slug, design, detail, .. } = &self.rows[0];
+        let standing = &self.subject.standing;
+        if let Some(notice) = standing.notice() {
+            return (Some(notice), OPEN, links.page(&entry_link(first)));
+        }
+        if let Some(recheck) = standing.recheck.as_ref().filter(|_| first.reason == InboxReason::Recheck) {
+            let lead = if recheck.days_left < 0 { "Until somebody answers" } else { "After that date" };
+            return (Some(format!("{lead}, code that needs this design waits.")), "Check the design", links.page(&entry_link(first)));
+        }
         if let Some(version) = self.subject.version.filter(|_| detail.news == Some(WatchEvent::Merged)) {
             let link = format!("{}/decisions/{version}", links.design(slug, *design, None));
             return (Some(describe_merge(version)), "Read the decision", link);

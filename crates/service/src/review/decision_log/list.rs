@@ -10,6 +10,8 @@ use model::origin::ImportFacts;
 use model::page::Page;
 use model::role::Permission;
 use model::sentence::truncate_quote;
+use model::standing::Stage;
+use model::status::Status;
 use uuid::Uuid;
 
 use super::PAGE_SIZE;
@@ -53,7 +55,7 @@ impl Handle<ListDecisionRows> for Service {
         };
         let (keys, next) = keyset::page(later, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.proposal));
         let proposals: Vec<Uuid> = keys.iter().map(|key| key.proposal).collect();
-        let decisions = db::decision_log::load_rows(&self.db, caller.account, &proposals).await?;
+        let decisions = db::decision_log::load_rows(&self.db, caller.account, &proposals, self.clock.now()).await?;
         let items = decisions.iter().map(|decision| write_row(decision, &filter, teams.len() > 1)).collect();
         let chart = if after.is_none() { Some(self.chart_decisions(caller.account, &teams).await?) } else { None };
         let chart = chart.filter(|chart| chart.weeks.iter().map(Week::total).sum::<u32>() >= MIN_CHARTED);
@@ -62,7 +64,7 @@ impl Handle<ListDecisionRows> for Service {
 }
 
 fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -> DecisionRow {
-    let ListedDecision { prefix, design, is_change, outcome, state, by, facts, .. } = decision;
+    let ListedDecision { prefix, design, is_change, outcome, standing, by, facts, .. } = decision;
     let decided_before = facts.as_ref().filter(|_| decision.is_imported);
     let (author, byline) = match facts {
         Some(facts) => (facts.authors.first().cloned(), facts.byline()),
@@ -75,11 +77,15 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
     };
     let from: Vec<String> = [Some(place), byline, names_team.then(|| decision.team.clone())].into_iter().flatten().collect();
     let words = truncate_quote(&render::strip_markup(&decision.summary), MAX_SUMMARY_CHARS);
-    let summary = match (&decision.successor, decided_before) {
-        (Some((number, title)), _) if decision.version == Some(1) => format!("Superseded by {prefix}-{number}, {title}"),
-        (_, Some(facts)) => facts.summary.clone(),
-        _ if decision.is_replaced && !words.is_empty() => format!("Earlier summary: {words}"),
-        _ => words,
+    let words = decided_before.map_or(words, |facts| facts.summary.clone());
+    let summary = match decision.version {
+        None => words,
+        Some(_) if is_replaced(decision) && !words.is_empty() && standing.notice().is_none() => format!("Earlier summary: {words}"),
+        // The words of an earlier decision did not hold until the end.
+        Some(_) if is_earlier(decision) => {
+            standing.notice().map_or_else(|| words.clone(), |notice| format!("{notice} Earlier decision: {words}"))
+        }
+        Some(_) => standing.introduce(&words),
     };
     let risks = u32::try_from(accepted_risks(&decision.open, &decision.outcomes).len()).unwrap_or(u32::MAX);
     DecisionRow {
@@ -91,18 +97,30 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
         summary_html: filter.mark(&summary),
         risks: risks.saturating_sub(u32::try_from(decision.retired_risks).unwrap_or_default()),
         outcome: *outcome,
-        // Nobody has said that an amendment is implemented.
-        state: if *is_change && *state == DesignState::Implemented { DesignState::Accepted } else { *state },
+        state: if is_earlier(decision) && standing.state == DesignState::Implemented { DesignState::Accepted } else { standing.state },
+        stage: match decision.version {
+            Some(version) => standing.stage_of_version(version),
+            None => Stage::of_proposal(if *outcome == Outcome::Deferred { Status::Deferred } else { Status::Rejected }),
+        },
         at: decided_before.is_none().then_some(decision.at),
         dated: decided_before.and_then(ImportFacts::short_date),
     }
 }
 
+fn is_earlier(decision: &ListedDecision) -> bool {
+    decision.version.is_some_and(|version| version < decision.standing.version)
+}
+
+/// Returns whether it is a first decision whose words no longer lead.
+fn is_replaced(decision @ ListedDecision { version, standing, summary, .. }: &ListedDecision) -> bool {
+    *version == Some(1) && is_earlier(decision) && standing.words.as_ref().is_some_and(|words| words.text != *summary)
+}
+
 /// A design's page leads with its first decision until other words replace it.
-fn address(ListedDecision { slug, design, proposal, is_change, is_replaced, version, .. }: &ListedDecision) -> String {
+fn address(decision @ ListedDecision { slug, design, proposal, is_change, version, .. }: &ListedDecision) -> String {
     let design = format!("/teams/{slug}/designs/{design}");
     match version {
-        Some(version) if *is_change || *is_replaced => format!("{design}/decisions/{version}"),
+        Some(version) if *is_change || is_replaced(decision) => format!("{design}/decisions/{version}"),
         None if *is_change || *proposal > 1 => format!("{design}/proposals/{proposal}"),
         _ => design,
     }

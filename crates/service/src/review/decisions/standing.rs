@@ -5,9 +5,10 @@ use async_trait::async_trait;
 use db::decisions::DecisionBrief;
 use db::decode::former_member;
 use model::account::{Caller, Person};
-use model::decision::{Amendment, FirstDecision, FollowUp, Standing};
+use model::decision::{Amendment, Decisions, FirstDecision, FollowUp};
 use model::ids::{AccountId, DesignId, ThreadId};
 use model::role::Permission;
+use model::standing::Standing;
 
 use super::words::FirstWords;
 use crate::access::Grant;
@@ -16,9 +17,9 @@ use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<GetStanding> for Service {
-    async fn handle(&self, caller: &Caller, GetStanding { team, number }: GetStanding) -> Result<Standing> {
+    async fn handle(&self, caller: &Caller, GetStanding { team, number }: GetStanding) -> Result<Decisions> {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
-        self.load_standing(grant, design).await
+        self.load_decisions(grant, design).await
     }
 }
 
@@ -29,7 +30,7 @@ impl Handle<DescribeStanding> for Service {
         let not_found = || Error::not_found("design");
         let current = db::designs::find(&self.db, design).await?.ok_or_else(not_found)?;
         Ok(StandingAndState {
-            standing: self.load_standing(grant, design).await?,
+            decisions: self.load_decisions(grant, design).await?,
             title: current.title,
             state: current.state,
             state_reason: db::decisions::find_state_reason(&self.db, design).await?,
@@ -40,11 +41,24 @@ impl Handle<DescribeStanding> for Service {
 }
 
 impl Service {
-    pub(crate) async fn load_standing(&self, grant: Grant, design: DesignId) -> Result<Standing> {
-        let decisions = db::decisions::list_briefs(&self.db, design, None).await?;
+    /// The caller has checked that `viewer` can read the design.
+    pub(crate) async fn find_standing(&self, viewer: AccountId, design: DesignId) -> Result<Standing> {
+        db::designs::find_standing(&self.db, design, Some(viewer), self.clock.now()).await?.ok_or_else(|| Error::not_found("design"))
+    }
+
+    pub(crate) async fn load_decisions(&self, grant: Grant, design: DesignId) -> Result<Decisions> {
+        let standing = self.find_standing(grant.account, design).await?;
+        let mut decisions = db::decisions::list_briefs(&self.db, design, None).await?;
+        // A merge may have come in between.
+        decisions.retain(|decision| decision.version <= standing.version);
         let imported = db::sources::find_import_facts(&self.db, design).await?;
         let Some((first, later)) = decisions.split_first() else {
-            return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, imported, ..Standing::default() });
+            return Ok(Decisions {
+                standing,
+                refusal: db::decisions::find_refusal(&self.db, design).await?,
+                imported,
+                ..Decisions::default()
+            });
         };
         let approvers = self.load_approvers(first).await?;
         let (authors, awaited) = (self.hide_former(&first.authors).await?, self.load_awaited(&first.awaited).await?);
@@ -53,8 +67,13 @@ impl Service {
             newest.approvers = self.load_approvers(brief).await?;
             (newest.authors, newest.awaited) = (self.hide_former(&brief.authors).await?, self.load_awaited(&brief.awaited).await?);
         }
-        let is_writable = db::designs::find(&self.db, design).await?.is_some_and(|design| !design.archived);
-        Ok(Standing {
+        let is_writable = !standing.archived;
+        let mut all_approvers = db::decisions::list_approvers(&self.db, design).await?;
+        all_approvers.retain(|person| person.id != Some(grant.account));
+        Ok(Decisions {
+            standing,
+            corrections: db::decisions::list_corrections(&self.db, design).await?,
+            approvers: all_approvers,
             first: Some(FirstDecision {
                 summary: first.summary.clone(),
                 approvers,

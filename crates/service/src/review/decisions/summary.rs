@@ -11,6 +11,7 @@ use model::role::Permission;
 
 use crate::change::Change;
 use crate::library::history::Event;
+use crate::writing::state::require_newest_version;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -21,9 +22,7 @@ impl Handle<UpdateSummary> for Service {
             return Err(Error::invalid("words", "Say what holds today."));
         }
         let (mut change, current) = self.change_design(grant, design).await?;
-        if current.version != version {
-            return Err(Error::conflict("base-moved", "The design was amended meanwhile. Reload the page, and read that amendment first."));
-        }
+        require_newest_version(&current, version)?;
         save(&mut change, (design, version), "words", &words).await?;
         change.broadcast(Hint::Designs { team: grant.team });
         change.commit().await

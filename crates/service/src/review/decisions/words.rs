@@ -3,9 +3,9 @@
 use db::suggestions::EditRow;
 use model::decision::Exchange;
 use model::ids::ThreadId;
-use model::sentence::{say_date, truncate_quote};
+use model::sentence::truncate_quote;
 use sqlx::{PgConnection, PgPool};
-use time::{Date, OffsetDateTime};
+use time::OffsetDateTime;
 
 /// A few lines in a list, and twice within what a follow-up can store.
 const MAX_CHARS: usize = 240;
@@ -61,9 +61,4 @@ impl FirstWords {
     pub(crate) fn unless(&self, own: &str, thread: ThreadId) -> String {
         if own.is_empty() { self.of(thread) } else { own.to_owned() }
     }
-}
-
-/// Returns a design's leading words as plain text. An amendment's own words are dated, because they say only what changed.
-pub(crate) fn leading_line(words: &str, amended_on: Option<Date>) -> String {
-    amended_on.map(|day| format!("Amended on {}: ", say_date(day))).unwrap_or_default() + &render::strip_markup(words)
 }

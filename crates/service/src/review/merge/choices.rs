@@ -14,11 +14,10 @@ use time::{Date, Duration};
 use super::conclusions::{Conclusions, plain_words};
 use super::later_threads;
 use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::library::designs::describes_what_was_built;
+use crate::review::decisions::follow_ups::MAX_PEOPLE;
 use crate::review::decisions::words::FirstWords;
 use crate::{Handle, Result, Service};
-
-/// The options of one menu; a browser gets slow with many more.
-const MAX_PEOPLE: i64 = 2000;
 
 /// How far ahead the date lies that a new follow-up is offered.
 const FOLLOW_UP_TIME: Duration = Duration::weeks(2);
@@ -48,7 +47,8 @@ impl Handle<GetMergeChoices> for Service {
         let design = self.proposal_context(proposal).await?.design;
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
-        Ok(MergeChoices { points, people, summary, risks })
+        let is_built = self.find_standing(caller.account, design).await?.built.is_some();
+        Ok(MergeChoices { points, people, summary, risks, asks_built: is_built || describes_what_was_built(&self.db, proposal).await? })
     }
 }
 

@@ -116,7 +116,7 @@ pub(super) async fn apply(change: &mut Change, context: &ProposalContext, outcom
     for follow_up in follow_ups {
         let (thread, (person, due)) = (follow_up.thread, person_and_date(follow_up)?);
         let words = first_words.unless(&follow_up.words, thread);
-        db::decisions::save_follow_up(&mut change.tx, thread, NewFollowUp { person, due, words: &words }).await?;
+        db::decisions::save_follow_up(&mut change.tx, thread, NewFollowUp { person, due, words: &words }, change.at).await?;
         if person != change.by.account {
             let detail = InboxDetail { quote: Some(words), due: follow_up.due.clone(), ..InboxDetail::default() };
             let notification =

@@ -78,7 +78,8 @@ impl Service {
             current_verdicts(&verdicts).any(|one| (one.verdict, one.revision) == (Verdict::RequestChanges, newest.number));
         let last_reviewed = verdicts.iter().filter(|one| one.by.id == Some(caller.account)).map(|one| one.revision).max();
         let last_reviewed = last_reviewed.filter(|reviewed| revisions.iter().any(|one| (one.number, one.base) == (*reviewed, newest.base)));
-        let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && role.may(Permission::Write));
+        let (verdict, mergeable) =
+            (current_verdict_of(&verdicts, caller.account), ready && role.may(Permission::Write) && !frame.is_paused());
         let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
         let next = facts.map(|facts| StepFacts { is_edited: edited, obstacle, ..facts }.next_step());
         Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, next, ..frame })

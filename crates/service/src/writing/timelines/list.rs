@@ -129,7 +129,7 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
                 Event::Arrived { version } => {
                     (TimelineKind::Arrived, Some(ComparisonSide::Version(version)), Some(ComparisonSide::Version(version - 1)))
                 }
-                Event::Merged { revision, version } => {
+                Event::Merged { revision, version, .. } => {
                     (TimelineKind::Merged, Some(ComparisonSide::Revision(revision)), Some(ComparisonSide::Version(version - 1)))
                 }
                 Event::Created { .. } | Event::Imported { .. } => (TimelineKind::Began, stored, None),

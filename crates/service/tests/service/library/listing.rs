@@ -9,6 +9,7 @@ use model::design::{DesignFilter, DesignState};
 use model::listing::{ListQuery, ListedRow, Listing, RowNote, Sort, StatusFilter, Words};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
+use model::sentence::say_date;
 use model::thread::Kind;
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, invalid_field};
@@ -98,7 +99,7 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
             "Approved by Bo",
             "Not this year.",
             "A duplicate.",
-            "Superseded by D-8, Ledger",
+            &format!("Replaced by D-8 on {amended_on}. Until then: One table."),
             "Two tables.",
             "Three tables. | 1 proposal in review",
             &format!("Amended on {amended_on}: Less."),
@@ -123,7 +124,8 @@ async fn a_restricted_design_is_in_no_count_label_or_line(db: PgPool) {
     world.service.call(&world.ada, SetLabels { team: SLUG.into(), number: 2, labels: vec!["secret".into()] }).await.unwrap();
     world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 2, restricted: true }).await.unwrap();
     let outside = browse(&world, &world.vi, ListQuery::default()).await;
-    assert_eq!((outside.total, outside.labels.len(), second_line(&outside.page.items[0]).as_str()), (1, 0, "One table."));
+    let replaced = format!("Replaced on {}. Until then: One table.", say_date(world.service.clock().now().date()));
+    assert_eq!((outside.total, outside.labels.len(), second_line(&outside.page.items[0])), (1, 0, replaced));
     let inside = browse(&world, &world.ada, ListQuery { sort: Some(Sort::Number), ..ListQuery::default() }).await;
     assert_eq!((inside.total, inside.page.items[0].is_restricted, inside.labels), (2, true, vec!["secret".to_owned()]));
 }

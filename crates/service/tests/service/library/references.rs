@@ -145,7 +145,7 @@ async fn another_teams_designs_are_not_revealed(db: PgPool) {
     assert_eq!(backlinks_of(&world, 1).await, [(2, false)]);
     let hidden = |error: AppError| assert!(matches!(error, AppError::NotFound(_)), "{error:?}");
     hidden(world.service.call(&world.eve, GetDesignCards { team: SLUG.into(), numbers: vec![1] }).await.unwrap_err());
-    hidden(world.service.call(&world.eve, FindDesigns { team: SLUG.into(), like: "ledger".into() }).await.unwrap_err());
+    hidden(world.service.call(&world.eve, FindDesigns { team: SLUG.into(), like: "ledger".into(), in_effect: false }).await.unwrap_err());
     hidden(world.service.call(&world.eve, ListBacklinks { team: SLUG.into(), number: 1, after: None }).await.unwrap_err());
     let theirs = world.service.call(&world.eve, GetDesign { team: "elsewhere".into(), number: 1 }).await.unwrap().proposals[0].id;
     let html = world.service.call(&world.eve, ReadProposal { proposal: theirs, side: ComparisonSide::Live }).await.unwrap().html;
@@ -232,7 +232,7 @@ async fn designs_are_suggested_by_number_then_by_title_with_the_last_changed_fir
     }
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 6, archived: true }).await.unwrap();
     let find = async |like: &str| {
-        let cards = world.service.call(&world.vi, FindDesigns { team: SLUG.into(), like: like.into() }).await.unwrap();
+        let cards = world.service.call(&world.vi, FindDesigns { team: SLUG.into(), like: like.into(), in_effect: false }).await.unwrap();
         cards.into_iter().map(|card| card.number).collect::<Vec<_>>()
     };
     assert_eq!(find("1").await, [1, 12, 11, 10, 4]);

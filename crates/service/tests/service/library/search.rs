@@ -198,7 +198,10 @@ async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
         assert!(snippet.contains(&format!("<mark>{marked}</mark>")), "{snippet}");
     }
     assert_eq!(matching_numbers(&world, "lodz").await, [1]);
-    assert_eq!(world.service.call(&world.vi, FindDesigns { team: SLUG.into(), like: "lodz".into() }).await.unwrap().len(), 1);
+    assert_eq!(
+        world.service.call(&world.vi, FindDesigns { team: SLUG.into(), like: "lodz".into(), in_effect: false }).await.unwrap().len(),
+        1
+    );
     testkit::world::create_member(&world.db, world.team, "Søren", "editor").await;
     assert_eq!(
         world.service.call(&world.ada, FindCandidates { proposal: world.draft_proposal().await, like: "soren".into() }).await.unwrap()[0]

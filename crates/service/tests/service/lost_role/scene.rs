@@ -104,6 +104,21 @@ impl Scene {
         self.world.service.call(&self.world.ada, MergeProposal::new(self.proposal, 1)).await.unwrap();
     }
 
+    pub async fn merged_with_summary(&self) {
+        self.approval().await;
+        let merge = MergeProposal { summary: "We rerty.".into(), ..MergeProposal::new(self.proposal, 1) };
+        self.world.service.call(&self.world.ada, merge).await.unwrap();
+    }
+
+    pub async fn follow_up(&self) {
+        self.assigned_thread().await;
+        sqlx::query("update threads set assignee = $1, due = '2099-01-31'")
+            .bind(self.world.bo.account.0)
+            .execute(&self.world.db)
+            .await
+            .unwrap();
+    }
+
     pub async fn merged_with_risk(&self) {
         self.world.start_thread(&self.world.bo, self.proposal, "twice", Nit).await;
         self.merged().await;

@@ -178,7 +178,7 @@ async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mention
             ("leading", json!(service.call(reader, GetLeadingDecision { team: team(), number }).await.unwrap())),
             ("export", json!(service.call(reader, ExportFiles { team: team(), design: Some(number), after: None }).await.unwrap())),
             ("home", json!(service.call(&world.cy, GetHome { all_teams: false, rows: 0 }).await.unwrap())),
-            ("log", json!(db::decision_log::list(&world.db, reader.account, None, None, 9).await.unwrap())),
+            ("log", json!(db::decision_log::list(&world.db, reader.account, None, None, 9, world.service.clock().now()).await.unwrap())),
         ]
     };
     let naming = async || {

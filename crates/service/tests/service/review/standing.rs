@@ -7,7 +7,7 @@ use api::standing::{DescribeStanding, GetStanding, RetireRisk};
 use api::team_life::MoveDesign;
 use api::threads::{ConcludePoint, EditComment, ListThreads, PostReply, ResolveThread};
 use model::account::Caller;
-use model::decision::{Fate, MAX_SUMMARY, Standing, ThreadOutcome};
+use model::decision::{Decisions, Fate, MAX_SUMMARY, ThreadOutcome};
 use model::design::DesignState;
 use model::error::AppError;
 use model::ids::{ProposalId, RiskId, ThreadId};
@@ -18,9 +18,14 @@ use model::thread::{Comment, Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
+mod built;
+mod corrections;
+mod ending;
+mod lives;
+mod reminders;
 mod summaries;
 
-async fn standing(world: &World, who: &Caller) -> Standing {
+async fn standing(world: &World, who: &Caller) -> Decisions {
     world.service.call(who, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap()
 }
 
@@ -73,7 +78,7 @@ async fn audit_error(world: &World) -> Option<String> {
 #[testkit::test]
 async fn the_first_decision_stays_and_every_merge_adds_to_it(db: PgPool) {
     let world = amended_world(db).await;
-    let Standing { first, risks, amendments, can_retire, .. } = standing(&world, &world.vi).await;
+    let Decisions { first, risks, amendments, can_retire, .. } = standing(&world, &world.vi).await;
     assert_eq!(first.map(|first| (first.summary, first.approvers.len())), Some(("We write twice.".into(), 1)));
     let risks: Vec<_> = risks.iter().map(|risk| (risk.words.as_str(), risk.by.as_str(), risk.version, risk.thread.is_some())).collect();
     assert_eq!(risks, [("The disk fills", "Bo", 1, true), ("Nobody knows Rust", "Ada", 1, false), ("Reads get slower", "Ada", 2, false)]);
@@ -231,7 +236,7 @@ async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db:
     let settle = |thread| ThreadOutcome { fate: Fate::Dropped, ..ThreadOutcome::risk(thread, String::new()) };
     let outcomes = vec![follow_up, settle(plain), settle(nit), settle(parked), settle(settled), ThreadOutcome::risk(done, String::new())];
     world.service.call(&world.ada, MergeProposal { outcomes, ..MergeProposal::new(proposal, 1) }).await.unwrap();
-    let Standing { risks, follow_ups, .. } = standing(&world, &world.vi).await;
+    let Decisions { risks, follow_ups, .. } = standing(&world, &world.vi).await;
     assert_eq!(risks.iter().map(|risk| (risk.words.as_str(), risk.retired.is_some())).collect::<Vec<_>>(), [("Old apps pay twice", false)]);
     assert_eq!(follow_ups.iter().map(|one| (one.thread, one.done)).collect::<Vec<_>>(), [(declined, false)]);
     assert_eq!(audit_error(&world).await, None);
@@ -244,13 +249,14 @@ async fn a_design_stands_as_undecided_deferred_or_withdrawn(db: PgPool) {
     for risks in [&[" "][..], &["a\0b"], &["x".repeat(501).as_str()], &["One"; 51]] {
         assert_eq!(invalid_field(world.service.call(&world.ada, merge(proposal, "", risks)).await), "risks");
     }
-    assert_eq!(standing(&world, &world.ada).await, Standing::default());
+    let undecided = model::standing::Standing { proposal: Some(model::proposal::ProposalState::InReview), ..Default::default() };
+    assert_eq!(standing(&world, &world.ada).await, Decisions { standing: undecided, ..Decisions::default() });
     let defer = CloseProposal { closed_as: Some(ClosedAs::Deferred), ..CloseProposal::new(proposal, "Next year.") };
     world.service.call(&world.ada, defer).await.unwrap();
     let withdraw =
         ChangeDesignState { team: SLUG.into(), number: 1, state: DesignState::Withdrawn, successor: None, reason: "Bought one.".into() };
     world.service.call(&world.ada, withdraw).await.unwrap();
     let found = world.service.call(&world.vi, DescribeStanding { team: SLUG.into(), number: 1 }).await.unwrap();
-    assert_eq!(found.standing.refusal.map(|refusal| (refusal.closed_as, refusal.reason)), Some((ClosedAs::Deferred, "Next year.".into())));
+    assert_eq!(found.decisions.refusal.map(|refusal| (refusal.closed_as, refusal.reason)), Some((ClosedAs::Deferred, "Next year.".into())));
     assert_eq!((found.state, found.state_reason.as_deref()), (DesignState::Withdrawn, Some("Bought one.")));
 }

@@ -6,20 +6,43 @@ use model::decision::FollowUp;
 use model::invisible::spell_out;
 use model::sentence::say_stored_date;
 
+use super::follow_up_dialog::FollowUpDialog;
 use super::{heading, thread_link};
 use crate::components::{Call, CallError, CallForm, Icon};
 
-pub(super) fn follow_up_list(team: &str, number: i32, mut follow_ups: Vec<FollowUp>, can_tick: bool) -> AnyView {
+/// `changed` is set if the user may give a follow-up another person or date.
+pub(super) fn follow_up_list(
+    team: &str,
+    number: i32,
+    mut follow_ups: Vec<FollowUp>,
+    can_tick: bool,
+    changed: Option<Callback<()>>,
+) -> AnyView {
     follow_ups.sort_by_key(|follow_up| follow_up.done);
     let (unfolded, folded) = (RwSignal::new(false), follow_ups.iter().filter(|follow_up| follow_up.done).count());
-    let items: Vec<AnyView> =
-        follow_ups.into_iter().map(|one| item(thread_link(team, number, one.proposal, one.thread), one, can_tick, unfolded)).collect();
+    let items: Vec<AnyView> = follow_ups
+        .into_iter()
+        .map(|one| item(thread_link(team, number, one.proposal, one.thread), one, (can_tick, changed), unfolded))
+        .collect();
     let heading = heading("Follow-ups", "done", Signal::stored(folded), unfolded);
     view! { <div>{heading}<ul class="plain" aria-label="Follow-ups">{items}</ul></div> }.into_any()
 }
 
+/// Returns the button that changes a follow-up, and its dialog.
+fn editor(follow_up: FollowUp, changed: Callback<()>) -> (AnyView, AnyView) {
+    let (open, label) = (RwSignal::new(false), format!("Change the follow-up “{}”", follow_up.words));
+    let button =
+        view! { " · " <button type="button" class="decision-link" aria-label=label on:click=move |_| open.set(true)>"Change"</button> };
+    // Mounted on first use, because a design can have hundreds of follow-ups.
+    let was_opened = Memo::new(move |before| before == Some(&true) || open.get());
+    let dialog = move || was_opened.get().then(|| view! { <FollowUpDialog open follow_up=follow_up.clone() changed/> });
+    (button.into_any(), dialog.into_any())
+}
+
 /// Ticking it off resolves its thread.
-fn item(link: String, follow_up: FollowUp, can_tick: bool, unfolded: RwSignal<bool>) -> AnyView {
+fn item(link: String, follow_up: FollowUp, (can_tick, changed): (bool, Option<Callback<()>>), unfolded: RwSignal<bool>) -> AnyView {
+    let editing = changed.filter(|_| !follow_up.done).map(|changed| editor(follow_up.clone(), changed));
+    let (button, dialog) = editing.unzip();
     let FollowUp { thread, words, person, due, overdue, done: was_done, .. } = follow_up;
     let (tick, done) = (Call::<ResolveThread>::new(), RwSignal::new(was_done));
     Effect::new(move |_| {
@@ -50,9 +73,10 @@ fn item(link: String, follow_up: FollowUp, can_tick: bool, unfolded: RwSignal<bo
             {mark}
             <div>
                 <a href=link>{spell_out(&words)}</a>
-                <p class="muted">{move || format!("{who} · {}", if done.get() { "done" } else { when.as_str() })}</p>
+                <p class="muted">{move || format!("{who} · {}", if done.get() { "done" } else { when.as_str() })} <span hidden=move || done.get()>{button}</span></p>
                 <CallError of=tick.value()/>
             </div>
+            {dialog}
         </li>
     }
     .into_any()

@@ -6,32 +6,27 @@ use leptos::prelude::*;
 use model::decision::{Amendment, Summary};
 use model::invisible::spell_out;
 
-use super::lead_view;
+use super::{Top, lead_view};
 use crate::components::{Call, CallError, Dialog, SubmitButton, SummaryAnswer, SummaryQuestion, Timestamp, submit_on_enter};
 
 /// It names the writer, because the approvers have not seen these words.
-pub(super) fn current_summary(record: String, summary: &Summary) -> AnyView {
+pub(super) fn current_summary(top: Top, summary: &Summary) -> AnyView {
     let (at, credit) = (summary.at, summary.credit());
     lead_view(
         view! { <strong>"Decision as of " <Timestamp at/></strong> <span class="muted">{credit}</span> }.into_any(),
         "",
-        record,
+        top,
         &summary.words,
     )
 }
 
 /// `updating` opens the dialog, for those who may.
-pub(super) fn newest_amendment(
-    record: String,
-    amendment: &Amendment,
-    earlier: Option<Summary>,
-    updating: Option<RwSignal<bool>>,
-) -> AnyView {
+pub(super) fn newest_amendment(top: Top, amendment: &Amendment, earlier: Option<Summary>, updating: Option<RwSignal<bool>>) -> AnyView {
     let at = amendment.at;
     let lead = lead_view(
         view! { <strong>"Amended " <Timestamp at/></strong> }.into_any(),
         &super::byline(&amendment.authors, &amendment.approvers, &amendment.awaited),
-        record,
+        top,
         amendment.words(),
     );
     let button = updating

@@ -26,8 +26,8 @@ pub fn ActionItems() -> impl IntoView {
         None => {}
     });
     let main = Memo::new(move |_| ctx.main_action());
-    let may_change = move || ctx.margin.user.is_editor.get() && ctx.page.with(|page| page.state.is_open());
-    let in_review = move || ctx.page.with(|page| page.state == ProposalState::InReview);
+    let may_change = move || ctx.margin.user.is_editor.get() && ctx.page.with(|page| page.state.is_open() && !page.is_paused());
+    let in_review = move || ctx.page.with(|page| page.state == ProposalState::InReview && !page.is_paused());
     let is_other = move |action| main.get() != Some(action);
     let is_held = move || ctx.page.with(|page| page.held_by.is_some());
     let (design, number) = ctx.page.with_untracked(|page| (page.design_number, page.number));
@@ -83,7 +83,7 @@ fn EndingItems() -> impl IntoView {
     view! {
         <Show when=move || is_open() && ctx.margin.user.is_editor.get()>
             <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)>
-                <Icon name="x"/>{move || if ctx.is_design.get() { "Reject…" } else { "Close…" }}
+                <Icon name="x"/>{move || if ctx.is_design.get() { "End…" } else { "Close…" }}
             </button>
         </Show>
         <Show when=move || is_open() && ctx.is_design.get() && ctx.margin.user.is_admin.get()>

@@ -14,6 +14,7 @@ const ERASED: &str = "
     address_disputes: name subject
     challenges: data
     comments: body via
+    contributions: via
     drafts: body
     earlier_wordings: body
     events: via
@@ -59,7 +60,7 @@ const LISTED: &str = "
     checkpoints: text
     comments: body
     connections: label name
-    decisions: outcomes summary
+    decisions: corrected_summary outcomes summary
     declined: reason
     designs: title
     earlier_wordings: body
@@ -74,7 +75,7 @@ const LISTED: &str = "
     search_sections: body heading
     shares: answer
     sources: path
-    summaries: words
+    summaries: corrected_words words
     suggested_edits: replacement
     teams: checklists name own_checklists
     templates: name text

@@ -31,6 +31,7 @@ begin
     insert into idempotency_keys (token, key, request, answer, created_at)
     values (ada, 'one', '', convert_to(json_build_object('assignee', 'Zed Quaxley', 'body', mention)::jsonb::text, 'utf8'), now());
     update comments set via = 'Quax’s agent' where author = quax;
+    insert into contributions (document, client, account, first_seq, via) values (first_proposal, 4242, quax, 1, 'Quax’s agent');
     update events set via = 'Quax’s agent' where actor = quax;
     update reviews set via = 'Quax’s agent' where account = quax;
     update threads set via = 'Quax’s agent', follow_up = 'Ask @zed quaxley and @Zed Quaxl…' where created_by = quax;

@@ -19,8 +19,9 @@ async fn lead(world: &World) -> String {
         Lead::Amendment(amendment) => (amendment.words(), "Amended".into()),
         Lead::First(_) => panic!("an amended design leads with its first decision"),
     };
-    let line = db::ranking::list_decision_lines(&world.db, world.team, &[1]).await.unwrap().remove(0);
-    assert_eq!((line.today.as_deref(), line.amended_on.is_some()), (Some(words), credit == "Amended"));
+    let list = api::designs::ListActiveDesigns { team: SLUG.into() };
+    let listed = world.service.call(&world.vi, list).await.unwrap().remove(0).standing.words.unwrap();
+    assert_eq!((listed.text.as_str(), listed.source == model::standing::Source::Amendment), (words, credit == "Amended"));
     format!("{credit}: {words}")
 }
 

@@ -1,0 +1,74 @@
+//! Where a design stands, as every REST answer that names the design has it. Clients rely on it, so fields may only be added.
+
+use model::standing::{Built, End, Moment, Standing};
+use serde::Serialize;
+use time::OffsetDateTime;
+
+use crate::rest::{PersonRef, ToSchema};
+
+/// Where a design stands today. Read it before the design's other words, which may no longer hold.
+#[derive(Serialize, ToSchema)]
+pub struct StandingItem {
+    /// The word on its badge, such as `Accepted`, `Withdrawn` or `Moved`.
+    label: &'static str,
+    /// Set if its words no longer hold here. It says since when and why, and names the successor or the new place.
+    notice: Option<String>,
+    /// The words that hold, or that held until its end. Those of an amendment begin with its date. Empty if nobody wrote any.
+    words: String,
+    /// The newest accepted version, or 0 if there is none.
+    version: i32,
+    /// When that version was merged, or the design was closed. Null while it is undecided, and for an imported decision.
+    #[serde(with = "time::serde::rfc3339::option")]
+    since: Option<OffsetDateTime>,
+    /// Set while it is superseded or withdrawn.
+    end: Option<EndItem>,
+    /// The newest version that somebody has declared built.
+    built: Option<BuiltItem>,
+    /// The date by which it should be reviewed again, in the team's time zone.
+    review_by: Option<String>,
+    /// Whether that date has passed.
+    overdue: bool,
+}
+
+/// The end of a design. An imported design has at most its successor.
+#[derive(Serialize, ToSchema)]
+pub struct EndItem {
+    by: Option<PersonRef>,
+    #[serde(with = "time::serde::rfc3339::option")]
+    at: Option<OffsetDateTime>,
+    reason: String,
+    /// The number of the design that replaced it, if you can read that.
+    successor: Option<i32>,
+}
+
+/// A version that is built.
+#[derive(Serialize, ToSchema)]
+pub struct BuiltItem {
+    version: i32,
+    /// When somebody declared that. Null if an import or a move brought the declaration.
+    #[serde(with = "time::serde::rfc3339::option")]
+    at: Option<OffsetDateTime>,
+}
+
+impl From<Standing> for StandingItem {
+    fn from(standing: Standing) -> Self {
+        let time = |when: Option<Moment>| when.map(|when| when.at);
+        let end = |End { by, when, reason, successor }| EndItem {
+            by: Option::map(by, PersonRef::from),
+            at: time(when),
+            reason,
+            successor: successor.map(|successor| successor.number),
+        };
+        Self {
+            label: standing.stage().label(),
+            notice: standing.notice_with_reason(),
+            words: standing.dated_words(),
+            overdue: standing.is_overdue(),
+            version: standing.version,
+            since: time(standing.words.and_then(|words| words.when)),
+            end: standing.end.map(end),
+            built: standing.built.map(|Built { version, when }| BuiltItem { version, at: time(when) }),
+            review_by: standing.recheck.map(|recheck| recheck.by),
+        }
+    }
+}

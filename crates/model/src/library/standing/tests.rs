@@ -1,0 +1,60 @@
+use super::*;
+
+fn on(day: &str) -> Moment {
+    Moment { at: OffsetDateTime::UNIX_EPOCH, day: day.into() }
+}
+
+fn accepted(version: i32, source: Source) -> Standing {
+    let words = LeadingWords { source, text: "We never retry.".into(), when: Some(on("2027-05-14")) };
+    Standing { state: DesignState::Accepted, version, words: Some(words), ..Standing::default() }
+}
+
+fn ended(state: DesignState, successor: Option<i32>) -> Standing {
+    let successor = successor.map(|number| Successor { number, name: format!("D-{number}"), title: None });
+    let end = End { by: None, when: Some(on("2027-07-02")), reason: "Events were lost.".into(), successor };
+    Standing { state, end: Some(end), ..accepted(1, Source::Decision) }
+}
+
+#[test]
+fn a_line_never_lets_old_words_pass_for_current_ones() {
+    let moved = Standing { moved_to: Some(ForeignDesign { team: "risk".into(), number: 3 }), ..ended(DesignState::Withdrawn, None) };
+    for (standing, label, line) in [
+        (accepted(1, Source::Decision), "Accepted", "We never retry."),
+        (accepted(2, Source::Summary), "Accepted", "We never retry."),
+        (accepted(2, Source::Amendment), "Accepted", "Amended on 14 May 2027: We never retry."),
+        (ended(DesignState::Superseded, Some(1)), "Superseded", "Replaced by D-1 on 2 July 2027. Until then: We never retry."),
+        (ended(DesignState::Superseded, None), "Superseded", "Replaced on 2 July 2027. Until then: We never retry."),
+        (ended(DesignState::Withdrawn, None), "Withdrawn", "Withdrawn on 2 July 2027. Events were lost."),
+        (moved, "Moved", "Moved to risk/D-3. Until then: We never retry."),
+    ] {
+        assert_eq!((standing.stage().label(), standing.line().as_str()), (label, line));
+    }
+}
+
+#[test]
+fn an_earlier_decision_is_amended_unless_the_whole_design_has_ended() {
+    let standing = accepted(3, Source::Summary);
+    assert_eq!([2, 3].map(|version| standing.stage_of_version(version).label()), ["Amended", "Accepted"]);
+    assert_eq!(Standing { version: 3, ..ended(DesignState::Withdrawn, None) }.stage_of_version(1).label(), "Withdrawn");
+}
+
+#[test]
+fn an_amendment_does_not_erase_what_was_built() {
+    let built = Some(Built { version: 1, when: Some(on("2027-08-02")) });
+    let said = [1, 2, 3].map(|version| Standing { built: built.clone(), ..accepted(version, Source::Summary) }.say_built().unwrap());
+    assert_eq!(said[0], "Built as of 2 August 2027.");
+    assert_eq!(said[1], "Built as of 2 August 2027. One later amendment is not built yet.");
+    assert_eq!(said[2], "Built as of 2 August 2027. 2 later amendments are not built yet.");
+}
+
+#[test]
+fn a_recheck_names_its_day_as_people_would() {
+    let said = [3, 1, -1, -9].map(|days_left| Recheck { by: "2027-01-08".into(), days_left }.sentence());
+    let starts = [
+        "The re-check is due on Friday. After",
+        "The re-check is due tomorrow.",
+        "The re-check was due yesterday, so",
+        "The re-check was due on 8 January, so",
+    ];
+    assert!(said.iter().zip(starts).all(|(said, start)| said.starts_with(start)), "{said:?}");
+}
