@@ -2,15 +2,15 @@
 
 alter table designs add column built_version integer, add column built_at timestamptz;
 
+-- A later "accepted" takes the mark back, unless an amendment came in between.
 update designs
 set built_at = marked.at, built_version = (select max(version) from decisions where design = designs.id and (version = 1 or merged_at <= marked.at))
-from (
-    select distinct on (design) design, at, detail ->> 'state' as state
-    from history
-    where verb = 'became' and detail ->> 'state' in ('implemented', 'accepted')
-    order by design, at desc, id desc
-) as marked
-where marked.design = designs.id and marked.state = 'implemented';
+from (select design, max(at) as at from history where verb = 'became' and detail ->> 'state' = 'implemented' group by design) as marked
+where marked.design = designs.id and not exists (
+    select from history as later
+    where later.design = designs.id and later.verb = 'became' and later.detail ->> 'state' = 'accepted' and later.at > marked.at
+        and not exists (select from decisions where design = designs.id and merged_at > marked.at and merged_at <= later.at)
+);
 
 -- The history has each correction with its writer. The earlier columns stay, because a hash covers a decision's summary.
 alter table decisions add column corrected_summary text check (length(corrected_summary) between 1 and 2000);
@@ -141,7 +141,7 @@ $$;
 -- An ended design asks nothing of anybody. A mention, a request for access, and a question about its accepted text still arrive.
 create function is_paused(reason text, detail jsonb, proposal_state text, design_state text) returns boolean language sql immutable as $$
     select design_state in ('superseded', 'withdrawn') and (
-        reason in ('follow_up', 'recheck') or proposal_state in ('draft', 'in_review')
+        reason = 'follow_up' or proposal_state in ('draft', 'in_review')
             and (reason not in ('mentioned', 'access_asked', 'access_given', 'reader_joined') or detail ? 'look')
     )
 $$;
@@ -177,10 +177,17 @@ create table reminders (
 create index reminders_thread on reminders (thread) where thread is not null;
 create index designs_review_by on designs (review_by) where review_by is not null;
 
-alter table inbox drop constraint inbox_reason_check, add constraint inbox_reason_check check (reason in (
-    'review_requested', 'reply', 'verdict', 'mentioned', 'declined', 'watched', 'guest_answered', 'reader_joined', 'conflict', 'design_changed',
-    'nudged', 'comment_time', 'follow_up', 'access_asked', 'access_given', 'recheck'
-));
+-- A re-check is stored as a follow-up without a thread, because the previous release cannot read an entry with a new reason.
+create function reason_of(entry inbox) returns text language sql immutable as $$
+    select case when entry.reason = 'follow_up' and entry.thread is null then 'recheck' else entry.reason end
+$$;
+
+create or replace function turn_event() returns trigger language plpgsql as $$
+begin
+    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', reason_of(new)));
+    return null;
+end
+$$;
 
 -- A channel that heard of a decision also hears of its end.
 update connections set types = types || '{design.state}' where kind <> 'webhook' and 'proposal.merged' = any(types);

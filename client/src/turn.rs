@@ -50,19 +50,20 @@ impl ReviewState {
         let (me, newest) = (api.me().await?.id, proposal.newest_revision());
         let is_awaited = awaited.iter().any(|person| person.id == Some(me));
         let part = find_part(&proposal, me, is_awaited || reviews.iter().any(|review| review.by.id == Some(me)));
-        let is_asked = is_awaited && part == Part::Reviewer && proposal.state == "in_review";
+        let is_asked = is_awaited && part == Part::Reviewer && proposal.state == "in_review" && !proposal.paused;
         let has_commented = proposal.revisions.first().is_some_and(|newest| points.iter().any(|thread| comments_on(thread, newest, me)));
         let is_answered = |review: &Review| review.verdict == "request_changes" && awaited.iter().any(|person| person.id == review.by.id);
         reviews.retain(|review| review.stands && review.revision >= newest && !is_answered(review));
         reviews.reverse();
         // Accepting a suggestion answers it without a word.
         let is_open_to_me = |thread: &Thread| !thread.ends_with_token_of(me) || part != Part::Author && thread.state == "answered";
-        points.retain(|thread| thread.your_turn && is_open(&proposal.state) && is_open_to_me(thread));
+        points.retain(|thread| thread.your_turn && is_open(&proposal.state) && !proposal.paused && is_open_to_me(thread));
         Ok(Self { proposal, reviews, points, request, is_asked, has_commented, part })
     }
 
+    /// Returns whether it is merged or closed, or its design was ended.
     pub fn has_ended(&self) -> bool {
-        !is_open(&self.proposal.state)
+        !is_open(&self.proposal.state) || self.proposal.paused
     }
 
     /// Returns whether there is something to do or to learn, which ends a wait. A review that only comments counts until it has been `seen`.
@@ -76,7 +77,7 @@ impl ReviewState {
                 self.proposal.status == "ready" || self.proposal.conflicts > 0 || self.reviews.iter().any(calls)
             }
         };
-        self.has_ended() || self.proposal.paused || !self.points.is_empty() || is_called
+        self.has_ended() || !self.points.is_empty() || is_called
     }
 
     /// Returns whether nothing will come of waiting, unless somebody looks at the proposal unasked.

@@ -240,7 +240,7 @@ CREATE TABLE inbox (
     put_away boolean DEFAULT false NOT NULL,
     chat_since timestamp with time zone,
     mailed_as uuid,
-    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text, 'recheck'::text])))
+    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text])))
 );
 
 CREATE FUNCTION decision_stands(entry inbox) RETURNS boolean
@@ -601,7 +601,7 @@ CREATE FUNCTION is_paused(reason text, detail jsonb, proposal_state text, design
     LANGUAGE sql IMMUTABLE
     AS $$
     select design_state in ('superseded', 'withdrawn') and (
-        reason in ('follow_up', 'recheck') or proposal_state in ('draft', 'in_review')
+        reason = 'follow_up' or proposal_state in ('draft', 'in_review')
             and (reason not in ('mentioned', 'access_asked', 'access_given', 'reader_joined') or detail ? 'look')
     )
 $$;
@@ -992,6 +992,12 @@ begin
     end case;
     return null;
 end
+$$;
+
+CREATE FUNCTION reason_of(entry inbox) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select case when entry.reason = 'follow_up' and entry.thread is null then 'recheck' else entry.reason end
 $$;
 
 CREATE FUNCTION refuse_for_sample() RETURNS trigger
@@ -1415,7 +1421,7 @@ CREATE FUNCTION turn_event() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
 begin
-    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', new.reason));
+    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', reason_of(new)));
     return null;
 end
 $$;

@@ -31,9 +31,9 @@ async function write(hands: Hands, field: Locator, words: string): Promise<void>
 }
 
 test('a design says where it stands, from its merge to its end', async ({ team }) => {
-  const [mira, fay] = [await team.signInAs('Mira', 'admin'), await team.signInAs('Fay', 'editor')]
-  const [author, reviewer] = [team.restClient(mira.email), team.restClient(fay.email)]
-  const { page } = mira
+  const [ada, fay] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Fay', 'editor')]
+  const [author, reviewer] = [team.restClient(ada.email), team.restClient(fay.email)]
+  const { page } = ada
   const hands = new Hands(page)
   const visit = async (path: string, on = page): Promise<void> => {
     await on.goto(`/teams/${team.slug}${path}`)
@@ -56,13 +56,13 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     const correction = await take(hands, 'Correct the summary…', 'Correct the summary')
     await write(hands, correction.getByRole('textbox'), 'We retry a webhook for a week.')
     await hands.click(button(correction, 'Correct'), { moves: true })
-    await expect(decision(page)).toContainText(/We retry a webhook for a week\..*Corrected by Mira/)
+    await expect(decision(page)).toContainText(/We retry a webhook for a week\..*Corrected by Ada Admin/)
     await hands.click(decision(page).getByRole('button', { name: /^Change the follow-up/ }))
     const change = await opened(page, 'Change the follow-up')
-    await change.getByLabel('Who follows up').selectOption({ label: 'Mira' })
+    await change.getByLabel('Who follows up').selectOption({ label: 'Ada Admin' })
     await change.getByLabel('By', { exact: true }).fill('2099-03-01')
     await hands.click(button(change, 'Save'), { moves: true })
-    await expect(decision(page)).toContainText('Mira · by 1 March 2099')
+    await expect(decision(page)).toContainText('Ada Admin · by 1 March 2099')
   })
 
   await test.step('what was built differently goes back to the approver', async () => {
@@ -77,7 +77,7 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await author.edit(amendment, 'for a week', 'for one day')
     await author.send(amendment)
     await fay.page.goto('/')
-    await expect(fay.page.getByRole('main')).toContainText(/As built.*Mira asked you to review/)
+    await expect(fay.page.getByRole('main')).toContainText(/As built.*Ada Admin asked you to review/)
     await reviewer.review(amendment, 1, 'approve')
     await visit('/designs/1/proposals/2')
     await hands.click(button(bar(page), 'Merge'))
@@ -127,7 +127,7 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await write(hands, end.getByLabel('Why?'), 'Customers lost events in every outage.')
     await expect(end).toContainText('Fay approved it, and will be told. The proposal “Send twice” is paused.')
     await hands.click(button(end, 'End it'), { moves: true })
-    await expect(decision(page)).toContainText(/Superseded.*by Mira.*Reliable webhooks replaces this\. Customers lost.*Until then: We never retry/)
+    await expect(decision(page)).toContainText(/Superseded.*by Ada Admin.*Reliable webhooks replaces this\. Customers lost.*Until then: We never retry/)
     await expect(button(page, 'Propose a change')).toHaveCount(0)
     await audit(page)
     await hands.click(decision(page).getByRole('link', { name: 'Reliable webhooks' }), { moves: true })
@@ -155,6 +155,6 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await write(hands, reinstate.getByLabel('Why?'), 'Small customers still use it.')
     await hands.click(button(reinstate, 'Reinstate'), { moves: true })
     await expect(decision(page)).toContainText(/Decided.*We never retry/)
-    await expect(fay.page.getByRole('main')).toContainText(/Send twice.*Mira asked you to review/)
+    await expect(fay.page.getByRole('main')).toContainText(/Send twice.*Ada Admin asked you to review/)
   })
 })

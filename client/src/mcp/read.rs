@@ -114,6 +114,7 @@ pub async fn turn(api: &Api, Turn { proposal, wait, until_merged }: Turn) -> Res
         };
     }
     let lead = match (standing.is_my_turn(&seen), until_merged) {
+        _ if standing.proposal.paused => "The review is paused, so nothing is asked of you.",
         _ if standing.has_ended() => "The review has ended.",
         (true, true) => "Not yet. It is not merged, and it is your turn.",
         (true, false) => "It is your turn.",

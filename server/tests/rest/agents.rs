@@ -223,4 +223,6 @@ async fn an_agent_that_reads_a_withdrawn_design_learns_that_first(db: PgPool) {
         let text = call(tool, arguments).await;
         assert!(text.starts_with(start) && text.contains("Events were lost."), "{text}");
     }
+    let turn = call("turn", json!({ "proposal": "D-1/P-2", "until_merged": true, "wait": 50 })).await;
+    assert!(turn.starts_with("The review is paused"), "{turn}");
 }

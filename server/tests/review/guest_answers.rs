@@ -138,3 +138,15 @@ async fn a_guest_becomes_a_person_by_company_sign_in_and_a_code(db: PgPool) {
     assert_eq!((browser.signed_in_name().await.as_deref(), server.count_rows("accounts").await), (Some("rita"), 3));
     assert_eq!((browser.rpc("teams/get", &[("team", "payments")]).await.status, visit.reads().await), (404, true));
 }
+
+#[testkit::test]
+async fn an_ended_design_asks_no_guest(db: PgPool) {
+    let review = Review::start(db).await;
+    let rita = review.admit("sign_off", RITA).await;
+    let (team, state) = ("payments".into(), model::design::DesignState::Withdrawn);
+    let end = api::designs::ChangeDesignState { team, number: 1, state, successor: None, reason: "We buy one.".into() };
+    review.server.service.call(&review.di.caller(), end).await.unwrap();
+    let page = rita.page().await.text;
+    assert!(page.contains("can no longer be signed off") && !page.contains("We buy one."), "{page}");
+    assert_eq!(rita.answer("approve", "").await, 409);
+}

@@ -12,7 +12,7 @@ pub struct News {
     pub design: i32,
     /// Where the design stands, without a restricted successor.
     pub standing: Json<Standing>,
-    /// The state that the event gave the design.
+    /// The state that the event gave the design. Restoring it from the archive gives none.
     pub state: Option<String>,
     pub proposal: Option<i32>,
     /// A change's own title, or else the design's.
@@ -40,7 +40,8 @@ pub async fn find(db: impl PgExecutor<'_>, team: TeamId, position: i64, now: Off
         News,
         r#"
         select events.type as "kind!", designs.number as "design!", proposals.number as "proposal?",
-            standing(designs, null, $3) as "standing!: Json<Standing>", events.data ->> 'to' as "state?",
+            standing(designs, null, $3) as "standing!: Json<Standing>",
+            case when events.data ->> 'from' <> 'archived' then events.data ->> 'to' end as "state?",
             case when proposals.base > 0 then proposals.title else designs.title end as "title!",
             actors.name as "actor?", revisions.number as "revision?", left(revisions.note, 4000) as "note?",
             array(

@@ -141,7 +141,7 @@ pub struct ShareTarget {
     pub revision: Option<i32>,
     pub allows_guests: bool,
     pub restricted: bool,
-    /// Whether the proposal is in review or merged, and its design is not archived.
+    /// Whether the proposal is in review or merged, and its design is neither archived nor ended.
     pub is_current: bool,
 }
 
@@ -150,7 +150,8 @@ pub async fn find_target(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx:
         ShareTarget,
         r#"
         select teams.guests as allows_guests, designs.restricted,
-            proposals.state in ('in_review', 'merged') and designs.archived_at is null as "is_current!",
+            proposals.state in ('in_review', 'merged') and designs.archived_at is null and designs.state not in ('superseded', 'withdrawn')
+                as "is_current!",
             coalesce((select revision from decisions where proposal = $1), (select max(number) from revisions where proposal = $1)) as revision
         from proposals
         join designs on designs.id = proposals.design

@@ -108,7 +108,10 @@ impl Service {
             return Err(Error::conflict("no-guests", "This team does not allow guests. An admin can change that in the team's settings."));
         }
         if !target.is_current {
-            return Err(Error::conflict("not-newest", "Only a revision that is in review or was merged can be shared."));
+            return Err(Error::conflict(
+                "not-newest",
+                "Only a revision that is in review or was merged can be shared, and not after its design has ended.",
+            ));
         }
         match kind {
             ShareKind::Read if target.restricted => {

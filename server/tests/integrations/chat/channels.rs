@@ -56,6 +56,11 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
         posts(&fixture, &chat),
         [format!("**[D-1 Ledger](/designs/1)**\nCy ended this design. Withdrawn on {today}.\n> We buy one.")]
     );
+    for archived in [true, false] {
+        fixture.service.call(&fixture.di, api::designs::ArchiveDesign { team: SLUG.into(), number: 1, archived }).await.unwrap();
+    }
+    fixture.deliver().await;
+    assert_eq!(posts(&fixture, &chat), [""; 0], "whoever restores a design has not ended it");
 
     for closed_as in [None, Some(ClosedAs::Rejected), Some(ClosedAs::Deferred)] {
         let close = CloseProposal { proposal: fixture.draft_proposal().await, reason: "Too costly.".into(), closed_as };

@@ -31,12 +31,12 @@ async fn every_author_hears_of_a_closing_that_stands_and_it_is_not_their_turn(db
 #[testkit::test]
 async fn authors_and_approvers_hear_that_a_design_is_ended_and_not_of_their_own_merge(db: PgPool) {
     let scene = Scene::new(db).await;
-    for _ in 0..2 {
+    for _ in 0..3 {
         scene.service.call(&scene.ada, MergeProposal::new(scene.approved_proposal().await, 1)).await.unwrap();
     }
     scene.mails::<0>().await;
-    for (number, state, said) in [(1, DesignState::Withdrawn, "Di withdrew this design."), (2, DesignState::Superseded, "as superseded.")] {
-        let step = ChangeDesignState { team: SLUG.into(), number, state, successor: Some(3), reason: "We buy one.".into() };
+    for (number, state, said) in [(2, DesignState::Withdrawn, "Di withdrew this design."), (3, DesignState::Superseded, "as superseded.")] {
+        let step = ChangeDesignState { team: SLUG.into(), number, state, successor: Some(4), reason: "We buy one.".into() };
         scene.service.call(&scene.di, step).await.unwrap();
         let mails = scene.mails::<2>().await;
         for to in ["ada@", "bo@"] {

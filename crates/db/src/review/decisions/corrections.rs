@@ -12,7 +12,11 @@ use crate::decode::person;
 /// Returns what somebody wrote for a version's merge, with its corrections.
 pub async fn find_merge_summary(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sqlx::Result<Option<String>> {
     let query = sqlx::query_scalar!(
-        "select nullif(coalesce(summary, why), '') from written_decisions where design = $1 and version = $2",
+        "
+        select coalesce(summary, nullif(why, ''), (select title from proposals where id = proposal and version > 1))
+        from written_decisions
+        where design = $1 and version = $2
+        ",
         design.0,
         version,
     );

@@ -7,7 +7,7 @@ select shares.id, shares.proposal, shares.revision, shares.kind, shares.token, s
         and (shares.kind <> 'read' or not designs.restricted) and readable(designs, shares.created_by)
         and exists (select from roles where team = designs.team and account = shares.created_by and role in ('editor', 'admin'))
         as "works!",
-    designs.archived_at is null and shares.revision is not distinct from case proposals.state
+    designs.archived_at is null and designs.state not in ('superseded', 'withdrawn') and shares.revision is not distinct from case proposals.state
         when 'in_review' then (select max(number) from revisions where proposal = proposals.id)
         when 'merged' then (select revision from decisions where proposal = proposals.id)
     end as "is_current!"

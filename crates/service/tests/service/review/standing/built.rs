@@ -9,7 +9,7 @@ use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 use super::ending::{accept, set_state, take_emails};
-use super::{amend, approved_change, standing};
+use super::{amend, approved_change, merge, standing};
 
 async fn last_event(world: &World) -> String {
     world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items.remove(0).what
@@ -78,4 +78,31 @@ async fn a_design_that_came_as_implemented_keeps_its_built_version(db: PgPool) {
     amend(&world, "One word", "", &[]).await;
     let said = standing(&world, &world.vi).await.standing.say_built();
     assert_eq!(said.as_deref(), Some("Built as of version 1. One later amendment is not built yet."));
+}
+
+#[testkit::test]
+async fn the_upgrade_finds_the_built_version_in_the_history(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, "We retry.").await;
+    accept(&world, "We sign.").await;
+    for number in [1, 2] {
+        set_state(&world, number, DesignState::Implemented, None, "").await;
+    }
+    set_state(&world, 2, DesignState::Accepted, None, "Not built after all.").await;
+    world.service.call(&world.di, merge(approved_change(&world, "Wait").await, "It waits.", &[])).await.unwrap();
+    // Earlier releases did not record that a merge made the design accepted again.
+    let forget = "
+        delete from history using designs where designs.id = design and number = 1 and verb = 'became' and detail ->> 'state' = 'accepted';
+        update designs set built_version = null, built_at = null";
+    sqlx::raw_sql(forget).execute(&world.db).await.unwrap();
+    for state in [DesignState::Withdrawn, DesignState::Accepted] {
+        set_state(&world, 1, state, None, "Plans change.").await;
+    }
+
+    let migration = include_str!("../../../../../../migrations/0089_standing.sql");
+    let backfill = migration.split(";\n").find(|statement| statement.contains("\nupdate designs\n")).unwrap();
+    sqlx::raw_sql(backfill).execute(&world.db).await.unwrap();
+    let built: Vec<Option<i32>> =
+        sqlx::query_scalar("select built_version from designs order by number").fetch_all(&world.db).await.unwrap();
+    assert_eq!(built, [Some(1), None]);
 }

@@ -53,3 +53,16 @@ async fn confirmed_words_are_corrected_wherever_they_stand(db: PgPool) {
     let decisions = standing(&world, &world.vi).await;
     assert_eq!((decisions.standing.line().as_str(), decisions.amendments[0].summary.as_str()), ("We retry.", "It waits longer."));
 }
+
+#[testkit::test]
+async fn an_amendment_that_stands_by_its_title_can_be_given_a_summary(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, "We retry.").await;
+    let proposal = approved_change(&world, "Wiat").await;
+    sqlx::query("update proposals set why = ''").execute(&world.db).await.unwrap();
+    world.service.call(&world.di, MergeProposal::new(proposal, 1)).await.unwrap();
+    let words = async || standing(&world, &world.vi).await.standing.words.unwrap().text;
+    assert_eq!(words().await, "Wiat");
+    world.service.call(&world.cy, correction(2, "Wiat", "It waits.")).await.unwrap();
+    assert_eq!(words().await, "It waits.");
+}

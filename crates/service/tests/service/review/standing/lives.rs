@@ -231,7 +231,11 @@ impl Story {
         let index = here[self.random.random_range(0..here.len())];
         let mut life = self.lives[index].clone();
         let (World { service, ada, di, .. }, number) = (self.world.clone(), life.number);
+        let is_successor = self.lives.iter().any(|other| other.end.as_ref().is_some_and(|end| end.successor == Some(number)));
         match self.random.random_range(0..13) {
+            // These two lead to the rarest situations.
+            0..8 if is_successor && !life.is_restricted => self.set_restricted(&mut life).await,
+            0..9 if life.label() == "Implemented" => self.amend(&mut life).await,
             0 => self.correct(&mut life).await,
             1 | 2 => self.set_restricted(&mut life).await,
             3 if life.open.is_none() && here.len() > 2 => {
@@ -248,7 +252,6 @@ impl Story {
                 service.call(&ada, MarkBuilt { team: SLUG.into(), number, version: life.merges.len().try_into().unwrap() }).await.unwrap();
                 life.built = Some(life.merges.len());
             }
-            4..8 if life.label() == "Implemented" && self.random.random_bool(0.7) => self.amend(&mut life).await,
             5 if life.open.is_none() => self.propose(&mut life).await,
             6 | 7 => self.set_recheck(&mut life).await,
             8..11 => self.end(&mut life).await,

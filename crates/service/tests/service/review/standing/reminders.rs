@@ -136,9 +136,13 @@ async fn a_follow_up_reminds_its_person_and_an_editor_can_change_both(db: PgPool
     // It is due tomorrow, so getting it is the first reminder.
     let timetable = [(datetime!(2090-01-12 09:01 -8), "Ada gave you a follow-up, due on 13 January"), (datetime!(2090-01-13 12:00 -8), "")];
     assert_emails(&world, &world.bo, &timetable).await;
-    world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+    let world = world.at(datetime!(2090-01-15 09:00 -8));
+    let change = |person: &Caller, due| world.service.call(&world.ada, ChangeFollowUp { thread, person: Some(person.account), due });
+    change(&world.di, None).await.unwrap();
+    assert_emails(&world, &world.di, &[(datetime!(2090-01-15 09:01 -8), "Ada gave you a follow-up")]).await;
+    world.service.call(&world.di, ResolveThread { thread, resolved: true }).await.unwrap();
     assert_eq!(conflict_code(change(&world.cy, None).await), "resolved");
-    for who in [&world.bo, &world.cy] {
+    for who in [&world.bo, &world.cy, &world.di] {
         assert_emails(&world, who, &[(datetime!(2090-01-20 08:00 -8), "")]).await;
     }
 }
