@@ -145,7 +145,7 @@ impl Sorting {
         let name = |(count, noun): (usize, &str)| (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
         let listed: Vec<String> = counts.into_iter().filter_map(name).collect();
         if listed.is_empty() {
-            return "The decision cannot be edited later.".into();
+            return "Only the summary can be corrected later.".into();
         }
         format!("The decision will list {}. Its words cannot be edited later.", listed.join(" and "))
     }
