@@ -137,7 +137,7 @@ impl Sorting {
         self.added.with(|all| all.iter().map(|risk| risk.words.clone()).collect())
     }
 
-    /// Returns "The decision will list 2 risks and 1 follow-up. Its words cannot be edited later."
+    /// Returns "The decision will list 2 risks and 1 follow-up. Only the summary can be corrected later."
     pub(super) fn describe(self) -> String {
         let fates: Vec<Fate> = self.points().iter().filter_map(|point| self.outcome(point)).map(|outcome| outcome.fate).collect();
         let count = |own: Fate| fates.iter().filter(|fate| **fate == own).count();
@@ -147,6 +147,6 @@ impl Sorting {
         if listed.is_empty() {
             return "Only the summary can be corrected later.".into();
         }
-        format!("The decision will list {}. Its words cannot be edited later.", listed.join(" and "))
+        format!("The decision will list {}. Only the summary can be corrected later.", listed.join(" and "))
     }
 }
