@@ -102,7 +102,8 @@ begin
             'reason', regexp_replace(coalesce(ended.detail ->> 'reason', ''), '\[(@(?:\\.|[^]\\])*)\]\([^()]*#(?:person|group)-[^()]*\)', '\1', 'g'),
             'successor', (
                 select jsonb_build_object(
-                    'number', number, 'name', coalesce(teams.prefix, 'D') || '-' || number, 'title', case when not restricted then title end
+                    'number', number, 'name', coalesce(teams.prefix, 'D') || '-' || number, 'title', case when not restricted then title end,
+                    'has_ended', not restricted and state in ('superseded', 'withdrawn')
                 )
                 from designs where id = subject.successor and readable(designs, viewer)
             )

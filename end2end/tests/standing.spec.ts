@@ -81,7 +81,7 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await reviewer.review(amendment, 1, 'approve')
     await visit('/designs/1/proposals/2')
     await hands.click(button(bar(page), 'Merge'))
-    await mergeDialog(page).getByRole('radio', { name: /^Yes/ }).check()
+    await expect(mergeDialog(page).getByRole('radio', { name: /^Yes/ })).toBeChecked()
     await confirmMerge(page)
     await expect(bar(page)).toContainText('Implemented')
   })

@@ -73,7 +73,7 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
             {corrections(&team, &decision, changed)}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
-            {decision.current_summary.map(current_summary)}
+            {decision.current_summary.map(|summary| current_summary(&summary, decision.version, &decision.corrections))}
         </header>
         {review}
         {decision.shares.map(|shares| view! { <GuestList links=shares.links/> })}
@@ -89,11 +89,17 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
     .into_any()
 }
 
-/// Lists the earlier words of its summaries, and offers to correct the merge's own.
-fn corrections(team: &str, decision: &decision::Decision, changed: Callback<()>) -> AnyView {
+/// Lists what these words read before their corrections. `all` is newest first.
+fn earlier_words(all: &[decision::Correction], version: i32, words: &str) -> AnyView {
     let item = |decision::Correction { earlier, by, at, .. }: &decision::Correction| {
         view! { <p class="small muted">"Corrected by " {by.signature()} ", " <Timestamp record=true at=*at/> ". It read: " {spell_out(earlier)}</p> }
     };
+    let oldest_first: Vec<_> = all.iter().rev().cloned().collect();
+    decision::corrections_of(&oldest_first, version, words).into_iter().map(item).collect_view().into_any()
+}
+
+/// Lists the earlier words of the merge's own summary, and offers to correct it.
+fn corrections(team: &str, decision: &decision::Decision, changed: Callback<()>) -> AnyView {
     let (number, version, open) = (decision.design_number, decision.version, RwSignal::new(false));
     let form = decision.summary.clone().filter(|_| decision.can_correct).map(|earlier| {
         view! {
@@ -101,16 +107,17 @@ fn corrections(team: &str, decision: &decision::Decision, changed: Callback<()>)
             <CorrectionDialog open team=team.to_owned() number version earlier changed/>
         }
     });
-    view! { {decision.corrections.iter().map(item).collect_view()} {form} }.into_any()
+    view! { {earlier_words(&decision.corrections, version, decision.summary.as_deref().unwrap_or_default())} {form} }.into_any()
 }
 
-fn current_summary(summary: decision::Summary) -> AnyView {
+fn current_summary(summary: &decision::Summary, version: i32, corrections: &[decision::Correction]) -> AnyView {
     let (words, credit, at) = (spell_out(&summary.words), summary.credit(), summary.at);
     view! {
         <section aria-label="What holds after this amendment">
             <h2>"What holds after this amendment"</h2>
             <p class="why">{words}</p>
             <p class="small muted">{credit} ", " <Timestamp record=true at/> ". No approval covers these words."</p>
+            {earlier_words(corrections, version, &summary.words)}
         </section>
     }
     .into_any()
@@ -150,10 +157,11 @@ fn current_status(team: &str, decision: &decision::Decision) -> AnyView {
     let lifecycle = &decision.life;
     let newer = (newest > decision.version)
         .then(|| view! { <div><dt>"Latest amendment"</dt><dd><a href=links::decision(team, number, newest)>{format!("v{newest}")}</a></dd></div> });
-    let successor = decision.standing.end.as_ref().and_then(|end| end.successor.clone()).map(|Successor { number, name, title }| {
-        let name = format!("{name} {}", title.as_deref().map_or_else(|| "Restricted design".to_owned(), spell_out));
-        view! { <div><dt>"Superseded by"</dt><dd><a href=links::design(team, number)>{name}</a></dd></div> }
-    });
+    let successor =
+        decision.standing.end.as_ref().and_then(|end| end.successor.clone()).map(|Successor { number, name, title, .. }| {
+            let name = format!("{name} {}", title.as_deref().map_or_else(|| "Restricted design".to_owned(), spell_out));
+            view! { <div><dt>"Superseded by"</dt><dd><a href=links::design(team, number)>{name}</a></dd></div> }
+        });
     let replaced = (!lifecycle.replaced.is_empty())
         .then(|| view! { <div><dt>"Supersedes"</dt><dd>{related_links(team, &lifecycle.replaced)}</dd></div> });
     view! {

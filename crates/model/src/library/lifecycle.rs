@@ -19,7 +19,7 @@ pub fn transitions(from: DesignState, accepted: bool) -> &'static [(DesignState,
         Proposed => &[(Withdrawn, Permission::Write)],
         Accepted => &[(Implemented, Permission::Write), (Superseded, Permission::Write), (Withdrawn, Permission::Write)],
         Implemented => &[(Accepted, Permission::Write), (Superseded, Permission::Write), (Withdrawn, Permission::Write)],
-        Superseded | Withdrawn if accepted => &[(Accepted, Permission::Administer)],
+        Superseded | Withdrawn if accepted => &[(Accepted, Permission::Administer), (Implemented, Permission::Administer)],
         Superseded | Withdrawn => &[(Proposed, Permission::Administer)],
     }
 }
@@ -215,8 +215,8 @@ mod tests {
             (Proposed, false, &[Withdrawn], &[]),
             (Accepted, true, &[Implemented, Superseded, Withdrawn], &[]),
             (Implemented, true, &[Accepted, Superseded, Withdrawn], &[]),
-            (Superseded, true, &[], &[Accepted]),
-            (Withdrawn, true, &[], &[Accepted]),
+            (Superseded, true, &[], &[Accepted, Implemented]),
+            (Withdrawn, true, &[], &[Accepted, Implemented]),
             (Withdrawn, false, &[], &[Proposed]),
             (Superseded, false, &[], &[Proposed]),
         ];

@@ -91,6 +91,8 @@ pub struct Successor {
     pub name: String,
     /// `None` if it is restricted.
     pub title: Option<String>,
+    /// Whether it was superseded or withdrawn in its turn. False if it is restricted.
+    pub has_ended: bool,
 }
 
 /// The newest version that somebody has declared built.

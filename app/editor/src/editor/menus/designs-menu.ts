@@ -45,7 +45,7 @@ function findDesigns(team: string, like: string): Promise<DesignCard[]> {
   const question = `${team} ${like}`;
   const known = cache.get(question);
   if (known) return known.cards;
-  const cards = rpc("designs/find", toForm({ team, like }));
+  const cards = rpc("designs/find", toForm({ team, like, in_effect: false }));
   cards.catch(() => cache.delete(question));
   cache.set(question, { at: Date.now(), cards });
   return cards;

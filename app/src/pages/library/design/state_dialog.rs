@@ -23,7 +23,11 @@ pub(super) fn StateDialog(
     });
     close_on_success(change.value(), open, done);
     let (title, label, hint) = if is_ended {
-        ("Reinstate this design", "Reinstate", "The design holds again. Its proposals and follow-ups go on where they stopped.")
+        (
+            "Reinstate this design",
+            "Reinstate",
+            "The design holds again. Its proposals and follow-ups go on where they stopped, but a re-check needs a new date.",
+        )
     } else {
         ("Mark as not implemented", "Mark as not implemented", "The design stays accepted.")
     };

@@ -32,7 +32,7 @@ impl Steps {
         let is_written = *version > 0 && standing.words.as_ref().is_some_and(|words| !words.text.is_empty());
         Self {
             end: step(is_in_effect(*state)),
-            mark_built: step(is_allowed(DesignState::Implemented)),
+            mark_built: step(*state == DesignState::Accepted),
             unmark_built: step(*state == DesignState::Implemented),
             reinstate: step(is_retired(*state) && is_allowed(resumed_state(design))),
             set_recheck: step(is_in_effect(*state)),
@@ -66,7 +66,11 @@ impl Steps {
 }
 
 fn resumed_state(design: &DesignPage) -> DesignState {
-    if design.version > 0 { DesignState::Accepted } else { DesignState::Proposed }
+    match design.version {
+        0 => DesignState::Proposed,
+        _ if design.standing.is_built() => DesignState::Implemented,
+        _ => DesignState::Accepted,
+    }
 }
 
 /// Renders a small button for a step, or nothing if the step is not offered.

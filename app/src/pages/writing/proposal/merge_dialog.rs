@@ -58,6 +58,11 @@ impl MergeForm {
         let earlier = Signal::derive(move || sorting.offered.with(|offered| offered.as_ref()?.summary.clone()));
         let today = SummaryAnswer::new(&ctx.margin.proposal.to_string(), earlier);
         let form = Self { summary, today, built: RwSignal::new(None), sorting, merge: Call::new(), apart: Call::new() };
+        Effect::new(move |_| {
+            if sorting.offered.with(|offered| offered.as_ref().is_some_and(|offered| offered.describes_built)) {
+                form.built.update(|answer| *answer = answer.or(Some(BUILT)));
+            }
+        });
         let (ctx, on_merged) = (*ctx, open_design(&form));
         Effect::new(move |_| match form.merge.value().get() {
             Some(Ok(merged)) => on_merged.run(merged),

@@ -153,7 +153,9 @@ pub async fn update_state(
 pub async fn update_built(db: &mut Writer, design: DesignId, is_built: bool, at: OffsetDateTime) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
-        update designs set built_version = case when $2 then version end, built_at = case when $2 then $3::timestamptz end
+        update designs
+        set built_version = case when $2 then version end,
+            built_at = case when not $2 then null when built_version = version then built_at else $3::timestamptz end
         where id = $1 and ($2 or built_version = version)
         ",
         design.0,

@@ -59,7 +59,11 @@ pub async fn list_open(
 ) -> sqlx::Result<(Vec<ProposalId>, bool)> {
     let rows = sqlx::query!(
         r#"
-        with wanted as (
+        with writers as materialized (
+            select team, account from members join accounts on accounts.id = members.account and accounts.suspended_at is null
+            where team in (select team from members where account = $1 and role = 'admin') and role in ('editor', 'admin')
+        ),
+        wanted as (
             (
                 select id from proposals where created_by = $1 and state in ('draft', 'in_review')
                 union all select id from proposals where successor = $1
@@ -72,13 +76,11 @@ pub async fn list_open(
                 select proposals.id from proposals
                 join designs on designs.id = proposals.design
                 where proposals.state = 'in_review' and designs.team in (select team from members where account = $1 and role = 'admin')
-                    and not exists (
-                        select from members join accounts on accounts.id = members.account and accounts.suspended_at is null
-                        where members.team = designs.team and members.role in ('editor', 'admin') and (
-                            members.account in (proposals.created_by, proposals.successor, designs.owner)
-                            or members.account in (select account from contributions where document = proposals.id)
-                        )
-                    )
+                    -- `in` hashes the writers once, whereas a join would pair each review with each member
+                    and ((designs.team, proposals.created_by) in (table writers)) is not true
+                    and ((designs.team, proposals.successor) in (table writers)) is not true
+                    and ((designs.team, designs.owner) in (table writers)) is not true
+                    and not exists (select from contributions where document = proposals.id and (designs.team, account) in (table writers) offset 0)
                 union all select proposal from inbox where account = $1 and reason = 'watched' and done_at is null
                 union all select proposal from inbox where account = $1 and reason = 'review_requested' and put_away
                 union all
@@ -217,6 +219,16 @@ pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>, newest: i64
                     join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
                     where proposals.closed_as is not null and (proposals.closed_at <= designs.imported_at) is not true
                     order by proposals.closed_at desc
+                    limit $5
+                )
+                union all
+                (
+                    select (select id from proposals where design = designs.id order by merged_version desc nulls last, number desc limit 1), ended.at
+                    from designs
+                    cross join lateral (select max(at) as at from history where design = designs.id and verb = 'became') as ended
+                    where team = any($2) and changed_at >= $4 and state in ('superseded', 'withdrawn') and archived_at is null and ended.at >= $4
+                        and readable(designs, $1)
+                    order by ended.at desc
                     limit $5
                 )
             ) as decided

@@ -10,7 +10,7 @@ fn accepted(version: i32, source: Source) -> Standing {
 }
 
 fn ended(state: DesignState, successor: Option<i32>) -> Standing {
-    let successor = successor.map(|number| Successor { number, name: format!("D-{number}"), title: None });
+    let successor = successor.map(|number| Successor { has_ended: false, number, name: format!("D-{number}"), title: None });
     let end = End { by: None, when: Some(on("2027-07-02")), reason: "Events were lost.".into(), successor };
     Standing { state, end: Some(end), ..accepted(1, Source::Decision) }
 }

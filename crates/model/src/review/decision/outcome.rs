@@ -76,6 +76,9 @@ pub struct MergeChoices {
     /// Whether the merge asks if the amendment is built too: an earlier version is built, or the amendment describes what was built.
     #[serde(default)]
     pub asks_built: bool,
+    /// Whether the amendment began with the answer that the design was built differently.
+    #[serde(default)]
+    pub describes_built: bool,
 }
 
 /// A point that is open before the merge, or that a meeting concluded or an author declined.

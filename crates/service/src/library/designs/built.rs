@@ -25,6 +25,9 @@ impl Handle<MarkBuilt> for Service {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Write).await?;
         let (mut change, current) = self.change_design(grant, design).await?;
         require_newest_version(&current, version)?;
+        if model::lifecycle::is_retired(current.state) {
+            return Err(Error::conflict("no-such-step", "This design has ended. An admin can reinstate it."));
+        }
         required_permission(&current, DesignState::Implemented)?;
         change.set_state(&current, DesignState::Implemented, None, "").await?;
         change.commit().await

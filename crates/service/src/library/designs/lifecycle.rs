@@ -33,6 +33,9 @@ impl Handle<ChangeDesignState> for Service {
         let (mut change, current, successor) = self.change_designs(grant, design, successor).await?;
         require_not_archived(current.archived)?;
         access::require(change.by.role, required_permission(&current, to)?)?;
+        if is_retired(current.state) {
+            text_fields::reason(reason)?;
+        }
         if to == DesignState::Superseded {
             check_successor(successor.as_ref(), named)?;
         }
@@ -58,9 +61,10 @@ impl Change {
         if is_retired(to) {
             self.restart_recheck(design).await?;
         }
-        self.announce_state(design, to, reason).await?;
+        let reinstated = is_retired(current.state);
+        self.announce_state(design, to, reason, to == DesignState::Implemented && !reinstated).await?;
         let successor = successor.map(|successor| successor.number);
-        self.record(design, &Event::StateChanged { state: to, successor, reason: reason.into() });
+        self.record(design, &Event::StateChanged { state: to, successor, reason: reason.into(), reinstated });
         let what = json!({
             "design": design, "number": number, "title": current.title, "from": current.state, "to": to, "successor": successor, "reason": reason,
         });
@@ -69,13 +73,13 @@ impl Change {
     }
 
     /// Tells the owner, the authors and the approvers, and refreshes the inboxes that the new state pauses or resumes.
-    async fn announce_state(&mut self, design: DesignId, to: DesignState, reason: &str) -> Result<()> {
+    async fn announce_state(&mut self, design: DesignId, to: DesignState, reason: &str, built: bool) -> Result<()> {
         let proposals: Vec<ProposalId> =
             db::proposals::list(&mut *self.tx, design, None, MAX_PROPOSALS).await?.iter().map(|one| one.id).collect();
         // An inbox entry always belongs to a proposal.
         let Some(&newest) = proposals.first() else { return Ok(()) };
         self.notify_named(newest, MentionContext::State, reason, &[]).await?;
-        let (decided, built) = (Decided::by_state(to), to == DesignState::Implemented);
+        let decided = Decided::by_state(to);
         if decided.is_some() || built {
             let (within, quote) = (Some(MentionContext::State), Some(render::strip_mentions(reason)));
             let detail = InboxDetail { within, quote, decided, built, ..InboxDetail::default() };

@@ -117,6 +117,8 @@ pub enum Event {
         state: DesignState,
         successor: Option<i32>,
         reason: String,
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        reinstated: bool,
     },
     #[serde(rename = "to_review")]
     ReviewDateSet {

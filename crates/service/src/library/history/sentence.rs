@@ -37,7 +37,8 @@ impl Event {
             Self::Summarised { version, words } => format!("said what holds after amendment v{version}: {words}"),
             Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
             Self::ConflictResolved { version, resolution } => describe_conflict(&of, *version, resolution),
-            Self::StateChanged { state, successor, reason } => describe_state(*state, *successor, reason),
+            Self::StateChanged { reason, reinstated: true, .. } => format!("reinstated it: {reason}"),
+            Self::StateChanged { state, successor, reason, .. } => describe_state(*state, *successor, reason),
             Self::ReviewDateSet { by: Some(date) } => format!("set the re-check date to {}", say_stored_date(date)),
             Self::ReviewDateSet { by: None } => "removed the re-check date".into(),
             Self::Overrode { revision, requirement, reason } => {

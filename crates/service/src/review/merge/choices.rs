@@ -48,7 +48,8 @@ impl Handle<GetMergeChoices> for Service {
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
         let is_built = self.find_standing(caller.account, design).await?.built.is_some();
-        Ok(MergeChoices { points, people, summary, risks, asks_built: is_built || describes_what_was_built(&self.db, proposal).await? })
+        let describes_built = describes_what_was_built(&self.db, proposal).await?;
+        Ok(MergeChoices { points, people, summary, risks, asks_built: is_built || describes_built, describes_built })
     }
 }
 

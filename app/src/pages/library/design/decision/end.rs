@@ -22,10 +22,11 @@ pub(in super::super) fn end_view(
     let (icon, label) = if is_replaced { ("arrow-right", "Superseded") } else { ("circle-x", "Withdrawn") };
     let when = when.map(|when| view! { " " <Timestamp at=when.at/> });
     let by = by.map(|by| format!("by {}", by.signature()));
-    let link = |Successor { number, name, title }| {
+    let link = |Successor { number, name, title, .. }| {
         view! { <a href=links::design(team, number)>{title.map_or_else(|| format!("The restricted design {name}"), |title| spell_out(&title))}</a> }.into_any()
     };
-    let replaced = is_replaced.then(|| view! { {successor.map_or_else(|| "Another design".into_any(), link)} " replaces this. " });
+    let verb = if successor.as_ref().is_some_and(|one| one.has_ended) { " replaced this, and has ended too. " } else { " replaces this. " };
+    let replaced = is_replaced.then(|| view! { {successor.map_or_else(|| "Another design".into_any(), link)} {verb} });
     let why = (is_replaced || !reason.is_empty()).then(|| view! { <p class="decision-summary">{replaced} {spell_out(&reason)}</p> });
     let record = (standing.version > 0).then(|| view! { <a href=links::decision(team, number, standing.version)>"Full record"</a> });
     let earlier = (!words.is_empty()).then(|| format!("Until then: {}", spell_out(words)));

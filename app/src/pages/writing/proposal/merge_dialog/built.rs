@@ -6,7 +6,7 @@ use crate::components::RadioChoice;
 
 pub(super) const BUILT: &str = "yes";
 
-/// Neither answer is chosen at first, and the browser insists on one.
+/// The browser insists on an answer. One is chosen at first only if somebody has said that the amendment describes what was built.
 #[component]
 pub(super) fn BuiltQuestion(chosen: RwSignal<Option<&'static str>>) -> impl IntoView {
     view! {

@@ -106,3 +106,14 @@ async fn the_upgrade_finds_the_built_version_in_the_history(db: PgPool) {
         sqlx::query_scalar("select built_version from designs order by number").fetch_all(&world.db).await.unwrap();
     assert_eq!(built, [Some(1), None]);
 }
+
+#[testkit::test]
+async fn a_reinstated_design_is_built_as_it_was(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, "We retry.").await;
+    set_state(&world, 1, DesignState::Implemented, None, "").await;
+    let built = standing(&world, &world.vi).await.standing.built;
+    set_state(&world, 1, DesignState::Withdrawn, None, "Too costly.").await;
+    set_state(&world, 1, DesignState::Implemented, None, "A mistake.").await;
+    assert_eq!((standing(&world, &world.vi).await.standing.built, last_event(&world).await.as_str()), (built, "reinstated it: A mistake."));
+}

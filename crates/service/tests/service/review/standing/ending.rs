@@ -94,6 +94,18 @@ async fn a_search_leads_with_the_newest_successor_unless_it_names_a_design_or_a_
     assert_eq!(found("\"never retry\"", None).await, [3, 2, 1]);
     assert_eq!(found("retry", Some(DesignState::Superseded)).await, [2, 1]);
     assert_eq!(found("D-1", None).await[0], 1);
+    assert!(standing(&world, &world.vi).await.standing.end.unwrap().successor.unwrap().has_ended);
     let offered = world.service.call(&world.ada, FindDesigns { team: SLUG.into(), like: "ledger".into(), in_effect: true }).await.unwrap();
     assert_eq!(offered.iter().map(|card| card.number).collect::<Vec<_>>(), [4, 3]);
+}
+
+#[testkit::test]
+async fn the_end_of_an_old_design_is_news_for_the_whole_team(db: PgPool) {
+    let world = World::new(db).await;
+    for _ in 0..6 {
+        accept(&world, "We retry.").await;
+    }
+    set_state(&world, 1, DesignState::Superseded, Some(2), "Events were lost.").await;
+    let home = world.service.call(&world.vi, api::home::GetHome { all_teams: false, rows: 0 }).await.unwrap();
+    assert!(home.rows[0].sentence.starts_with("Replaced by D-2"), "{:?}", home.rows[0]);
 }

@@ -235,7 +235,7 @@ impl Story {
         match self.random.random_range(0..13) {
             // These two lead to the rarest situations.
             0..8 if is_successor && !life.is_restricted => self.set_restricted(&mut life).await,
-            0..9 if life.label() == "Implemented" => self.amend(&mut life).await,
+            0..10 if life.label() == "Implemented" => self.amend(&mut life).await,
             0 => self.correct(&mut life).await,
             1 | 2 => self.set_restricted(&mut life).await,
             3 if life.open.is_none() && here.len() > 2 => {
@@ -245,8 +245,9 @@ impl Story {
             }
             0..8 if life.end.is_some() => self.correct(&mut life).await,
             _ if life.end.is_some() => {
-                self.change_state(&life, DesignState::Accepted, None, "After all.").await;
-                (life.end, life.built) = (None, life.built.filter(|built| *built < life.merges.len()));
+                let state = if life.built == Some(life.merges.len()) { DesignState::Implemented } else { DesignState::Accepted };
+                self.change_state(&life, state, None, "After all.").await;
+                life.end = None;
             }
             4 if life.label() == "Accepted" => {
                 service.call(&ada, MarkBuilt { team: SLUG.into(), number, version: life.merges.len().try_into().unwrap() }).await.unwrap();
