@@ -47,7 +47,10 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await author.send(proposal)
     const thread = await reviewer.comment(proposal, 'for a week', 'Measure the failures')
     await reviewer.review(proposal, 1, 'approve')
-    const outcomes = title === 'Reliable webhooks' ? [{ thread, fate: 'follow_up', person: await reviewer.account(), due: '2099-01-31' }] : [{ thread, fate: 'dropped' }]
+    const outcomes =
+      title === 'Reliable webhooks'
+        ? [{ thread, fate: 'follow_up', person: await reviewer.account(), due: '2099-01-31' }]
+        : [{ thread, fate: 'dropped' }]
     await author.merge(proposal, 1, { summary, outcomes })
   }
 
@@ -127,7 +130,9 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await write(hands, end.getByLabel('Why?'), 'Customers lost events in every outage.')
     await expect(end).toContainText('Fay approved it, and will be told. The proposal “Send twice” is paused.')
     await hands.click(button(end, 'End it'), { moves: true })
-    await expect(decision(page)).toContainText(/Superseded.*by Ada Admin.*Reliable webhooks replaces this\. Customers lost.*Until then: We never retry/)
+    await expect(decision(page)).toContainText(
+      /Superseded.*by Ada Admin.*Reliable webhooks replaces this\. Customers lost.*Until then: We never retry/,
+    )
     await expect(button(page, 'Propose a change')).toHaveCount(0)
     await audit(page)
     await hands.click(decision(page).getByRole('link', { name: 'Reliable webhooks' }), { moves: true })
