@@ -96,17 +96,17 @@ test("@ offers people and groups, except in an e-mail address, a number or code"
 });
 
 test("D- offers designs with their state, by number or title", async () => {
-  const card = { number: 12, title: "Ledger", state: "accepted", proposal: null, owner: { name: "Ada" }, archived: false };
-  answer = (_, body) => (body.includes("zz") ? [] : [card, { ...card, number: 120, title: "Cache", proposal: [3, "in_review"] }]);
+  const card = { number: 12, title: "Ledger", state: "accepted", stage: "accepted", proposal: null, owner: { name: "Ada" }, archived: false };
+  answer = (_, body) => (body.includes("zz") ? [] : [card, { ...card, number: 120, title: "Cache", stage: "in_review" }]);
   assert.deepEqual(await offered(designsMenu, "see D-12"), ["D-12 Ledger (Accepted)", "D-120 Cache (In review)"]);
   assert.deepEqual(await offered(designsMenu, "(D-ledger of"), ["D-12 Ledger (Accepted)", "D-120 Cache (In review)"]);
   for (const text of ["AD-1", "`D-", "D-1 ", "D- 1", "d-1", "D-zz"]) assert.equal(await offered(designsMenu, text), null, text);
-  assert.deepEqual(asked, ["designs/find team=payments&like=12", 'designs/carried_names {"team":"payments","number":1}', "designs/find team=payments&like=ledger+of", "designs/find team=payments&like=zz"]);
+  assert.deepEqual(asked, ["designs/find team=payments&like=12&in_effect=false", 'designs/carried_names {"team":"payments","number":1}', "designs/find team=payments&like=ledger+of&in_effect=false", "designs/find team=payments&like=zz&in_effect=false"]);
 });
 
 test("in a moved design, D- writes a link where the number alone means another design", async () => {
   Object.assign(globalThis, { location: new URL("https://quorum.example/teams/risk/designs/9/proposals/2/write") });
-  const cards = [1, 2, 3, 4].map((number) => ({ number, title: "Ledger", state: "accepted", proposal: null }));
+  const cards = [1, 2, 3, 4].map((number) => ({ number, title: "Ledger", state: "accepted", stage: "accepted", proposal: null }));
   answer = (path) => (path.endsWith("find") ? cards : { "d-1": { team: "risk", number: 9 }, "d-2": null, "d-3": { team: "risk", number: 3 } });
   const menu = await designsMenu(new CompletionContext(read("D-"), 2, false));
   const written = menu?.options.map(({ apply }) => apply);

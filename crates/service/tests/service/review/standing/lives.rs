@@ -1,5 +1,7 @@
 //! Designs go through random lives. After each step, every place that names a design must agree with a small model that knows no Quorum code.
 
+use std::collections::BTreeSet;
+
 use api::designs::{ChangeDesignState, CreateProposal, RenameDesign, SetReviewBy};
 use api::proposals::MergeProposal;
 use api::readers::{AddReader, SetRestricted};
@@ -223,19 +225,24 @@ impl Story {
         self.lives.iter().flat_map(of).collect()
     }
 
-    /// Does one thing to a design that has not moved.
-    async fn step(&mut self) {
+    /// Does one thing to a design that has not moved. It prefers what leads to a rare situation that was not `seen` yet.
+    async fn step(&mut self, seen: &BTreeSet<&str>) {
         let hours = self.random.random_range(1..40);
         self.pass(Duration::hours(hours));
         let here: Vec<usize> = (0..self.lives.len()).filter(|index| self.lives[*index].moved_to.is_none()).collect();
-        let index = here[self.random.random_range(0..here.len())];
+        let is_successor =
+            |life: &Life| self.lives.iter().any(|other| other.end.as_ref().is_some_and(|end| end.successor == Some(life.number)));
+        let to_restrict = here.iter().find(|index| is_successor(&self.lives[**index]) && !seen.contains("restricted successor"));
+        let index = to_restrict.copied().unwrap_or(here[self.random.random_range(0..here.len())]);
         let mut life = self.lives[index].clone();
         let (World { service, ada, di, .. }, number) = (self.world.clone(), life.number);
-        let is_successor = self.lives.iter().any(|other| other.end.as_ref().is_some_and(|end| end.successor == Some(number)));
-        match self.random.random_range(0..13) {
-            // These two lead to the rarest situations.
-            0..8 if is_successor && !life.is_restricted => self.set_restricted(&mut life).await,
-            0..10 if life.label() == "Implemented" => self.amend(&mut life).await,
+        let choice = match self.random.random_range(0..13) {
+            _ if to_restrict.is_some() => 1,
+            _ if life.holds() && seen.contains("restricted successor") && !seen.contains("Moved") => 3,
+            choice => choice,
+        };
+        match choice {
+            4..10 if life.label() == "Implemented" => self.amend(&mut life).await,
             0 => self.correct(&mut life).await,
             1 | 2 => self.set_restricted(&mut life).await,
             3 if life.open.is_none() && here.len() > 2 => {
@@ -266,7 +273,7 @@ impl Story {
 #[testkit::test(own_database)]
 async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
     let (cases, first_seed) = testkit::random::cases("QUORUM_LIVES", 3);
-    let mut seen = std::collections::BTreeSet::new();
+    let mut seen = BTreeSet::new();
     for seed in first_seed..first_seed + cases {
         println!("seed {seed}");
         sqlx::raw_sql("truncate teams, accounts cascade").execute(&db).await.unwrap();
@@ -280,7 +287,7 @@ async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
             story.create().await;
         }
         for _ in 0..STEPS {
-            story.step().await;
+            story.step(&seen).await;
             story.world.service.run_due_jobs().await.unwrap();
             places::check_all(&story).await;
             seen.extend(story.situations());
