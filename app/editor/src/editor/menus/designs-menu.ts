@@ -5,7 +5,7 @@ import type { DesignCard } from "../../base/contract/generated.ts";
 import { stageBadge } from "../../markdown/references/cards.ts";
 import { currentDesign, meaningOf } from "../../markdown/references/meaning.ts";
 import { designName, designUrl, fullDesignName } from "../../markdown/references/names.ts";
-import { rpc, toForm } from "../../base/net/rpc.ts";
+import { rpc } from "../../base/net/rpc.ts";
 import { currentTeam } from "../../base/session/teams.ts";
 import { isVerbatim } from "../../markdown/elements/verbatim.ts";
 
@@ -45,7 +45,7 @@ function findDesigns(team: string, like: string): Promise<DesignCard[]> {
   const question = `${team} ${like}`;
   const known = cache.get(question);
   if (known) return known.cards;
-  const cards = rpc("designs/find", toForm({ team, like, in_effect: false }));
+  const cards = rpc("designs/find", { team, like, in_effect: false });
   cards.catch(() => cache.delete(question));
   cache.set(question, { at: Date.now(), cards });
   return cards;

@@ -101,7 +101,7 @@ test("D- offers designs with their state, by number or title", async () => {
   assert.deepEqual(await offered(designsMenu, "see D-12"), ["D-12 Ledger (Accepted)", "D-120 Cache (In review)"]);
   assert.deepEqual(await offered(designsMenu, "(D-ledger of"), ["D-12 Ledger (Accepted)", "D-120 Cache (In review)"]);
   for (const text of ["AD-1", "`D-", "D-1 ", "D- 1", "d-1", "D-zz"]) assert.equal(await offered(designsMenu, text), null, text);
-  assert.deepEqual(asked, ["designs/find team=payments&like=12&in_effect=false", 'designs/carried_names {"team":"payments","number":1}', "designs/find team=payments&like=ledger+of&in_effect=false", "designs/find team=payments&like=zz&in_effect=false"]);
+  assert.deepEqual(asked, ['designs/find {"team":"payments","like":"12","in_effect":false}', 'designs/carried_names {"team":"payments","number":1}', 'designs/find {"team":"payments","like":"ledger of","in_effect":false}', 'designs/find {"team":"payments","like":"zz","in_effect":false}']);
 });
 
 test("in a moved design, D- writes a link where the number alone means another design", async () => {
