@@ -75,6 +75,9 @@ async fn an_edit_whose_commit_was_never_answered_appears_once(db: PgPool) {
     let (world, relay) = (World::new(&db).await, Relay::start(&db.connect_options()).await);
     let process = start_behind(&db, &[&relay]).await;
     let mut ada = join(&process, &world, &world.ada).await;
+    // A token's first edit takes a transaction, and later ones commit with their only statement.
+    ada.insert(0, ".").await;
+    ada.wait_saved().await;
     let (rows, acknowledged) = (world.log_rows().await, ada.acked);
 
     relay.vanish_after(b"exactly once");
@@ -87,7 +90,7 @@ async fn an_edit_whose_commit_was_never_answered_appears_once(db: PgPool) {
     ada.wait_saved().await;
     ada.insert(12, ", and on").await;
     ada.wait_saved().await;
-    assert_eq!(world.text().await, "exactly once, and on");
+    assert_eq!(world.text().await, "exactly once, and on.");
 }
 
 #[testkit::test(slow)]
