@@ -43,7 +43,7 @@ function findClosing(cx: InlineContext, open: number, width: number): number {
 /** Returns the end of the second dollar if two would enclose maths but begin amounts or variables, or else -1. */
 export function endOfAmounts(cx: InlineContext, open: number): number {
   const at = nextDollars(cx).get(open) ?? NONE;
-  const encloses = at > open + 1 && cx.char(open - 1) !== DOLLAR && !isSpace(cx.char(open + 1)) && !isSpace(cx.char(at - 1));
+  const encloses = at > open + 1 && !isSpace(cx.char(open + 1)) && !isSpace(cx.char(at - 1));
   return encloses && startsAmountOrVariable(cx, open, at) ? at + 1 : NONE;
 }
 

@@ -45,7 +45,7 @@ function insideOf(state: EditorState, node: SyntaxNode): TextRange | null {
   if (name === "Paragraph") {
     if (formulaOf(state, node) !== null) return { from: from + 2, to: to - 2 };
     // A formula that is typed by hand has no end yet.
-    return state.sliceDoc(from, from + 3) === "$$\n" ? { from: from + 2, to } : null;
+    return to > from + 2 && state.sliceDoc(from, from + 3) === "$$\n" ? { from: from + 2, to } : null;
   }
   const parenthesis = name === "Link" || name === "Image" ? node.getChildren("LinkMark")[2] : undefined;
   return parenthesis ? { from: name === "Image" ? from + 2 : parenthesis.to, to: to - 1 } : null;

@@ -1,14 +1,17 @@
 /** Makes every edit in a grid an edit of cells, whichever key, menu or input method it comes from. */
 import { ChangeSet, EditorSelection, EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
 
+import { isLive } from "../../basics/is-live.ts";
 import { caretCell, drawnGridAt, extendRow, shownRange } from "../caret.ts";
 import { type Change, clamp } from "../../../markdown/table/cells.ts";
+import { continuesVerbatim } from "../../../markdown/elements/verbatim.ts";
 import { clip } from "./clip.ts";
 import { type Edit, repairCell, repairGaps, tablesAround } from "./repair.ts";
 import { fitSelection } from "../selection.ts";
 
 /** Table commands write pipes on purpose, and say so in their user event. */
 const STRUCTURAL = /\.(table|row)$/;
+const LITERAL = /^input\.(type|replace|paste\.text)/;
 
 export const cellGuard = EditorState.transactionFilter.of((tr) => {
   const event = tr.annotation(Transaction.userEvent) ?? "";
@@ -23,7 +26,8 @@ export const cellGuard = EditorState.transactionFilter.of((tr) => {
   const isAsAsked =
     allowed.length === asked.length && allowed.every(({ from, to }, at) => from === asked[at]!.from && to === asked[at]!.to);
   const changes = isAsAsked ? tr.changes : state.changes(allowed);
-  const repairs = repairsFor(state, allowed, { changes, doc: isAsAsked ? tr.newDoc : changes.apply(state.doc) });
+  const isLiteral = LITERAL.test(event) && state.facet(isLive) && !continuesVerbatim(state, asked[0]!.from);
+  const repairs = repairsFor(state, allowed, { changes, doc: isAsAsked ? tr.newDoc : changes.apply(state.doc), isLiteral });
   const caret = allowed[0] ? allowed[0].from + allowed[0].insert.length : state.selection.main.head;
   const edit = isAsAsked ? tr : { ...kept, changes, selection: EditorSelection.cursor(caret) };
   if (repairs.length > 0) return [edit, { changes: repairs, sequential: true }];

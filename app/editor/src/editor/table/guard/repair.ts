@@ -9,14 +9,16 @@ import type { Grid } from "../../../markdown/table/grid.ts";
 export interface Edit {
   changes: ChangeSet;
   doc: Text;
+  /** Whether the inserted text is to be read as it stands. */
+  isLiteral?: boolean;
 }
 
 export const BLANK_LINE = /^[\s>]*$/;
 
 const insertion = (at: number, insert: string): Change => ({ from: at, to: at, insert });
 
-/** Escapes the pipes and line breaks in the cell around a changed range. */
-export function repairCell(grid: Grid, range: TextRange, { changes, doc }: Edit): Change[] {
+/** Escapes the pipes and line breaks in the cell around a changed range. In literal text, a backslash does not escape a pipe. */
+export function repairCell(grid: Grid, range: TextRange, { changes, doc, isLiteral }: Edit): Change[] {
   const row = grid.row(Math.max(0, grid.rowAt(range.from)));
   const column = columnAt(row, range.from);
   const { outer } = row.cells[column]!;
@@ -26,13 +28,14 @@ export function repairCell(grid: Grid, range: TextRange, { changes, doc }: Edit)
   const repairs: Change[] = [];
   // Without its outer pipe an empty cell vanishes, and a first cell such as `- 1` begins a list.
   if (column === 0 && !row.isOpened && !/^\p{L}/u.test(text)) repairs.push(insertion(from, "| "));
-  // A space keeps a typed backslash from escaping the `\|` or `<br>` after it.
-  const end = changes.mapPos(range.to, 1) - from;
+  // A space keeps a typed backslash from escaping the `\|` or `<br>` after it. A literal backslash gets its own escape later.
+  const [start, end] = [changes.mapPos(range.from, -1) - from, changes.mapPos(range.to, 1) - from];
   const isEscaping = /^(\\\||<br)/i.test(text.slice(end)) && /(?<!\\)(\\\\)*\\$/.test(text.slice(0, end));
-  if (isEscaping) repairs.push(insertion(from + end, " "));
+  if (isEscaping && !isLiteral) repairs.push(insertion(from + end, " "));
   const spaced = isEscaping ? `${text.slice(0, end - 1)} ${text.slice(end)}` : text;
   for (const { 0: sign, index } of spaced.matchAll(/\\.|\||\n/g)) {
     if (sign === "|") repairs.push(insertion(from + index, "\\"));
+    if (sign === "\\|" && isLiteral && start <= index + 1 && index + 1 < end) repairs.push(insertion(from + index + 1, "\\"));
     if (sign === "\n") repairs.push({ from: from + index, to: from + index + 1, insert: "<br>" });
   }
   const hasPipeAfter = row.isClosed || column < row.cells.length - 1;

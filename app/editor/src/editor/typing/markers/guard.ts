@@ -81,7 +81,8 @@ function asLiteral(doc: Text, ranges: readonly TextRange[]): StateEffect<TextRan
 
 function isNearMarker(state: EditorState, { from, to, insert, input }: Asked): boolean {
   const spans = [...hiddenSpans(state, from, from), ...(to > from ? hiddenSpans(state, to, to) : [])];
-  const isLetter = from === to && /^[\p{L}\p{N} ]$/u.test(insert);
+  // A letter that parts backticks in code can make one of them the code's end.
+  const isLetter = from === to && /^[\p{L}\p{N} ]$/u.test(insert) && state.sliceDoc(Math.max(0, from - 1), from + 1) !== "``";
   if (isLetter ? spans.flatMap(markersOf).some((marker) => marker.from <= to && from <= marker.to) : spans.length > 0) return true;
   if ([from, to].some((at) => escapesIn(state, at, at).some((backslash) => backslash.to === at))) return true;
   const isJoin = insert === "" && to === from + 1 && state.doc.lineAt(to).from === to;

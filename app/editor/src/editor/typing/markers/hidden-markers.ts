@@ -7,9 +7,10 @@
  * 1. `table/guard/` and `markers/edges/` cut the edit down to the content of cells and fenced blocks.
  * 2. `markers/guard.ts` moves, joins or removes markers until the parser reads them all. It never rewrites words.
  * 3. `paragraphs/` keeps the lines of a paragraph together, and paragraphs apart.
- * 4. `escapes/as-typed.ts` parses the changed blocks as the server does, and escapes each sign that has become syntax. It spares only the
+ * 4. `markers/edges/kinds.ts` adds the blank lines that keep each block its kind.
+ * 5. `escapes/as-typed.ts` parses the changed blocks as the server does, and escapes each sign that has become syntax. It spares only the
  *    Markdown that the key has completed according to a rule in `conversions.ts`.
- * 5. `markers/edges/kinds.ts` adds the blank lines that keep each block its kind.
+ * 6. `markers/edges/kinds.ts` runs again, because an escape can turn a block into words.
  *
  * Composed text is replayed as keys when its composition ends. Comments and the form for suggestions are plain fields, whose text is typed
  * into an editor without a view when it is sent (`keyboard.ts`).

@@ -7,6 +7,7 @@ import { paragraphStarts, startParagraph } from "./enter.ts";
 import { paragraphGaps } from "./gaps.ts";
 import { hasAddedLine, joinLines, leaveItem } from "./join.ts";
 import { joinLaterLines } from "./later-lines.ts";
+import { dropLeadingSpaces } from "./leading-spaces.ts";
 import { breakLineVisibly, caretBeforeBreak, keepWrapped } from "./line-break.ts";
 
 const keys: KeyBinding[] = [
@@ -20,7 +21,7 @@ const keys: KeyBinding[] = [
 export const paragraphEditing: Extension = [
   paragraphStarts,
   paragraphGaps,
-  Prec.high([keepWrapped, joinLaterLines]),
+  Prec.high([keepWrapped, dropLeadingSpaces, joinLaterLines]),
   hasAddedLine,
   caretBeforeBreak,
   keymap.compute([isLive], (state) => (state.facet(isLive) ? keys : [])),

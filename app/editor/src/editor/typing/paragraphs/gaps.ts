@@ -11,7 +11,7 @@ import { blockOf, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from
 const UNDECIDED = /^[\s>]*(\d{1,9}[.)]?|[-+*]|[-=:][-=:|]+[-=:| ]*|[=:])?$/;
 const ITEM = /^[\s>]*([-+*]|\d{1,9}[.)]) /;
 const ROW = /^[\s>]*\|/;
-const BROKEN = /( {2}|\\|<br\s*\/?>|^[\s>]+\[![a-z]+\])$/i;
+const BROKEN = /( {2}|<br\s*\/?>|^[\s>]+\[![a-z]+\])$/i;
 
 /** Whether the caret's line was empty when the caret came, and has no words yet. A wrapped line that is erased and retyped stays in its paragraph. */
 const isNewLine = StateField.define<boolean>({

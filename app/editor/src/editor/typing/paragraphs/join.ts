@@ -70,6 +70,8 @@ function breakAfter(state: EditorState, line: Line): TextRange | null {
   // The mark of a quotation that starts there is deleted first.
   if (!lower || state.sliceDoc(startOf(lower), afterMargin(lower)).includes(">")) return null;
   if (lower.text.startsWith(">") && !next.text.includes(">")) return null;
+  const words = afterItemMark(state, lower.from);
+  if (words > lower.from && words < lower.to && state.selection.main.head <= line.to) return { from: line.to, to: words };
   return canJoin(state, lower) ? { from: line.to, to: startOf(lower) } : null;
 }
 

@@ -13,8 +13,10 @@ export const joinLaterLines = EditorState.transactionFilter.of((tr) => {
   const changes: ChangeSpec[] = [];
   tr.changes.iterChangedRanges((from, to, start, end) => {
     const line = state.doc.lineAt(from);
-    if (to <= line.to || to < afterMargin(state.doc.lineAt(to))) return;
-    const paragraph = textBlockAt(syntaxTree(state), to);
+    const words = Math.max(to, afterMargin(state.doc.lineAt(to)));
+    const isJoined = to === words || (state.sliceDoc(to, words).trim() === "" && start > newDoc.lineAt(start).from);
+    if (to <= line.to || !isJoined) return;
+    const paragraph = textBlockAt(syntaxTree(state), words);
     if (!isParagraph(paragraph) || paragraph.from <= from) return;
     const upper = textBlockAt(syntaxTree(state), line.to - 1);
     const isInHeading = upper?.name.startsWith("ATX") && from > upper.from && end <= newDoc.lineAt(start).to;

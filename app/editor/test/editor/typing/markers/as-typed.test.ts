@@ -18,6 +18,8 @@ import { Keyboard } from "../../../support/keyboard.ts";
 const SESSIONS = Number(process.env["SESSIONS"] ?? 40);
 const SEED = Number(process.env["SEED"] ?? 1);
 const STEPS = 12;
+/** Seeds that once failed, each for a reason of its own. */
+const HARD_SEEDS = [273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543];
 
 /** Each block's source, with its kind and its text. */
 const BLOCKS: readonly (readonly [string, ...[string, string][]])[] = [
@@ -251,7 +253,7 @@ test("after random edits, Read and Edit show the model's text, and untouched blo
   const checks: { story: string; source: string; expected: Block[] }[] = [];
   const failures: string[] = [];
   let [keys, undos] = [0, 0];
-  for (let seed = SEED; seed < SEED + SESSIONS; seed++) {
+  for (const seed of [...(process.env["SEED"] ? [] : HARD_SEEDS), ...Array.from({ length: SESSIONS }, (_, at) => SEED + at)]) {
     const session = new Session(random(seed * 7919));
     for (let step = 0; step < STEPS; step++) {
       session.story.length = 0;

@@ -34,9 +34,10 @@ function fillers({ state }: EditorView): DecorationSet {
   return Decoration.set(filled.map((start) => Decoration.replace({}).range(start - FILLER.length, start)));
 }
 
-/** Filters of a higher precedence run later, so the order is fences, markers, escapes, and then the kinds of blocks. */
+/** Filters of a higher precedence run later, so the order is fences, markers, the kinds of blocks, escapes, and the kinds again. */
 export const blockEdges: Extension = [
   Prec.low(whileLive(guardEdges)),
+  Prec.high(whileLive(keepKinds)),
   emptyItems,
   Prec.highest(whileLive(keepKinds)),
   Prec.high(keymap.compute([isLive], (state) => (state.facet(isLive) ? keys : []))),

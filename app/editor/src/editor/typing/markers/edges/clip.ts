@@ -48,7 +48,8 @@ function below(state: EditorState, fence: Fence, { from, to, insert }: Edit): nu
   const end = state.doc.lineAt(to);
   if (from === fence.to && to === end.to && insert === "") return from;
   const next = lineBelow(state, fence);
-  return to > next.to && (to === end.from || to === end.to) ? next.from : Math.max(afterMargin(next), afterItemMark(state, next.from));
+  const words = Math.max(afterMargin(next), afterItemMark(state, next.from));
+  return to > next.to && (to === end.from || to === end.to || words === next.to) ? next.from : words;
 }
 
 function lineBelow(state: EditorState, fence: Fence): Line {

@@ -1,6 +1,6 @@
 /** Puts a backslash before the signs that an edit would turn into syntax, and before no others. */
 import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
-import type { ChangeDesc, ChangeSet, EditorState } from "@codemirror/state";
+import { type ChangeDesc, type ChangeSet, type EditorState, MapMode } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
 
 import { type TextRange, textBlockAt } from "../../../../markdown/elements/text-ranges.ts";
@@ -48,7 +48,11 @@ export function escapesFor(edit: Written): ChangeSet {
     const tree = treeUpTo(state, ranges.at(-1)?.to ?? 0);
     const strays = ranges.flatMap((range) => straysIn(state, tree, range, isStray));
     if (strays.length === 0) return changes;
-    for (const at of strays) escaped.add(origin(at)!);
+    // A stray definition makes links of other brackets, which need no backslash once the definition is gone.
+    const definitions = strays.filter(
+      (at) => /^\[[^\]]+\]:/.test(state.sliceDoc(at, state.doc.lineAt(at).to)) && at === state.doc.lineAt(at).from,
+    );
+    for (const at of definitions.length > 0 ? definitions : strays) escaped.add(origin(at)!);
   }
 }
 
@@ -78,7 +82,10 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
   for (const syntax of found.filter(swallows).reverse()) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
   const sure =
     firsts.size === 0 ? found : found.filter((syntax) => (firsts.get(textBlockAt(tree, syntax.from)?.from) ?? syntax) === syntax);
-  const strays = sure.flatMap((syntax) => strayRun(syntax, isStray));
+  // A new backslash pairs the rest of a row of backslashes anew.
+  const follows = ({ name, from }: Syntax): boolean =>
+    name === "Escape" && sure.some((other) => other.name === name && other.to === from && state.sliceDoc(from - 1, from) === "\\");
+  const strays = sure.filter((syntax) => !follows(syntax)).flatMap((syntax) => strayRun(syntax, isStray));
   if (strays.length > 0) return strays;
   // A sign that lengthens a marker can break it without becoming syntax.
   for (const { 0: signs, 1: sign, index } of state.sliceDoc(range.from, range.to).matchAll(/\\.|([*_~`$])\1+/g)) {
@@ -117,11 +124,20 @@ function plainSigns({ before, changes, literal, meant }: Written): (at: number) 
     let known = read.get(block.from);
     if (!known || old < known.range.from || old >= known.range.to) {
       const range = near(block, { from: old, to: old });
-      known = { range, signs: new Set(syntaxIn(before, tree, range).flatMap(({ signs }) => signs.flat())) };
+      known = {
+        range,
+        signs: new Set(syntaxIn(before, tree, range).flatMap((syntax) => [...syntax.signs.flat(), ...keptCode(before, syntax, changes)])),
+      };
       read.set(block.from, known);
     }
     return !known.signs.has(old);
   };
+}
+
+/** Returns the positions in code that keeps both its markers. A backslash would show there. */
+function keptCode(state: EditorState, { name, from, to }: Syntax, changes: ChangeDesc): number[] {
+  const isKept = name === "InlineCode" && [from, to - 1].every((at) => changes.mapPos(at, 1, MapMode.TrackAfter) !== null);
+  return isKept ? Array.from(state.sliceDoc(from, to).matchAll(/[^`]/g), ({ index }) => from + index) : [];
 }
 
 /** Returns where each character was before the changes, or null if they inserted it. `mapPos` would walk all changes for each character. */

@@ -46,9 +46,9 @@ export function syntaxIn(state: EditorState, tree: Tree, range: TextRange): Synt
   return found;
 }
 
-/** A rule's first signs can be the bullets of items, so each group of signs is a place for the backslash. */
+/** A rule's first signs can be the bullets of items or markers, so each sign is a place for the backslash. */
 function rule(state: EditorState, { name, from, to }: SyntaxNode): Syntax {
-  return { name, from, to, signs: Array.from(state.sliceDoc(from, to).matchAll(/\S+/g), ({ index }) => [from + index]) };
+  return { name, from, to, signs: Array.from(state.sliceDoc(from, to).matchAll(/\S/g), ({ index }) => [from + index]) };
 }
 
 /** Returns the part of a paragraph, heading or cell that can matter to a range in it. */
@@ -91,7 +91,13 @@ function emojiCodes(state: EditorState, text: string, offset: number): Syntax[] 
 function inNode(state: EditorState, node: InlineNode): Syntax[] {
   const { name, from, to, children } = node;
   const signs = signsOf(state, node);
-  return [...(signs ? [{ name, from, to, signs }] : []), ...(VERBATIM.test(name) ? [] : children.flatMap((child) => inNode(state, child)))];
+  // The editor would draw a link whose words begin with a caret as a footnote.
+  const caret = name === "Link" && state.sliceDoc(from, from + 2) === "[^" ? [single("Caret", { from: from + 1, to: from + 2 })] : [];
+  return [
+    ...(signs ? [{ name, from, to, signs }] : []),
+    ...caret,
+    ...(VERBATIM.test(name) ? [] : children.flatMap((child) => inNode(state, child))),
+  ];
 }
 
 function signsOf(state: EditorState, { name, from, to, children }: InlineNode): number[][] | null {

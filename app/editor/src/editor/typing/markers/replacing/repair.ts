@@ -65,13 +65,15 @@ function respell(token: Token, text: string): void {
 /** Returns the pairs that Markdown would read in another way. */
 function brokenPairs(tokens: readonly Token[]): [Token, Token][] {
   // Read as one paragraph, whatever its lines begin with.
-  let [text, isCode] = ["a ", false];
+  let [text, isCode, isLink] = ["a ", false, false];
   const offsets = new Map<Token, number>();
   for (const [index, token] of tokens.entries()) {
     if (token.kind) offsets.set(token, text.length);
     if (token.kind === "InlineCode") isCode = token.closer !== undefined;
+    if (token.kind === "Link") isLink = token.closer !== undefined;
     // The signs that get in the way are escaped afterwards (`escapes.ts`), so they count as plain punctuation.
-    const isInTheWay = /^[\\*_~`$<]$/.test(token.text) || (token.text === "!" && tokens[index + 1]?.kind === "Link");
+    const isInTheWay =
+      (isLink ? /^[\\*_~`$<]$/ : /^[\\*_~`$<[\]]$/).test(token.text) || (token.text === "!" && tokens[index + 1]?.kind === "Link");
     text += token.text.startsWith("\n") ? " " : isInTheWay && !token.kind && !token.isEscape && !isCode ? "%" : token.text;
   }
   const hidden = new Uint8Array(text.length);
