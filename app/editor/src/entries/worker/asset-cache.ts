@@ -28,6 +28,9 @@ const PREFIX = "quorum ";
 /** Proxy errors. Responses from Quorum itself carry a request id. */
 const GATEWAY_ERRORS: ReadonlySet<number> = new Set([502, 503, 504]);
 const REQUEST_ID = "x-request-id";
+/** How long a request may take before the server is probed, and how long the probe may take. */
+const PATIENCE_MS = 2_000;
+const PROBE = "/healthz";
 /** Matches hashed names, as `server/src/web/assets.rs` does. */
 const HASHED = /^\/pkg\/[^/]*[-.](?:[A-Z0-9]{8}|[0-9a-f]{10,})[._][^/]*$/;
 
@@ -87,7 +90,8 @@ export class AssetCache {
     const direct = this.#release.shell === new URL(request.url).pathname ? await this.#shell() : undefined;
     if (direct) return direct;
     try {
-      const response = (await preloaded) ?? (await this.#env.fetch(request));
+      const asking = (async (): Promise<Response> => (await preloaded) ?? this.#env.fetch(request))();
+      const response = await this.#unlessHanging(asking, () => this.#shell());
       // Offline, Firefox resolves the preload with an error response instead of rejecting.
       if (response.type === "error") throw new TypeError("the network cannot be reached");
       const isOurs = !GATEWAY_ERRORS.has(response.status) || response.headers.has(REQUEST_ID);
@@ -113,13 +117,26 @@ export class AssetCache {
   async networkFirst(request: Request): Promise<Response> {
     const cached = () => this.#env.caches.match(request, { ignoreVary: true });
     try {
-      const response = await this.#env.fetch(request);
+      const response = await this.#unlessHanging(this.#env.fetch(request), cached);
       return response.ok ? response : ((await cached()) ?? response);
     } catch (error) {
       const file = await cached();
       if (!file) throw error;
       return file;
     }
+  }
+
+  /** Gives up on a response in favour of a stored one if the network hangs. A server that is merely slow still answers a probe. */
+  async #unlessHanging(asking: Promise<Response>, stored: () => Promise<Response | undefined>): Promise<Response> {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const within = (answer: Promise<unknown>): Promise<boolean> =>
+      new Promise((resolve) => {
+        timer = setTimeout(() => resolve(false), PATIENCE_MS);
+        void answer.catch(() => undefined).then(() => resolve(true));
+      });
+    const isAlive = (await within(asking)) || (await within(Promise.race([asking, this.#env.fetch(PROBE, { cache: "no-store" })])));
+    clearTimeout(timer);
+    return (isAlive ? undefined : await stored()) ?? asking;
   }
 
   /** Stores in the newest cache, because this release's cache may be deleted while the next worker waits. */

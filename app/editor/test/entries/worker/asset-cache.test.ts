@@ -21,6 +21,7 @@ class Browser {
   server = new Map<string, string>();
   asked: string[] = [];
   online = true;
+  hangs = false;
   gateway = 0;
   open: string[] = [];
 
@@ -37,6 +38,7 @@ class Browser {
 
   readonly #fetch = (request: Request | string): Promise<Response> => {
     if (!this.online) return Promise.reject(new TypeError("no network"));
+    if (this.hangs) return new Promise(() => undefined);
     this.asked.push(path(request));
     if (this.gateway > 0) return Promise.resolve(new Response("bad gateway", { status: this.gateway }));
     const body = this.server.get(path(request));
@@ -180,4 +182,28 @@ test("installation fails if the server serves another release or a file is missi
   browser.asked = [];
   await browser.cache("111").install();
   assert.deepEqual(browser.asked.filter((path) => path.startsWith("/pkg/")), ["/pkg/shared-BBBBBBBB.js"]);
+});
+
+test("a page opens from the cache if the network hangs, but waits for a server that is only slow", async (context) => {
+  const browser = new Browser();
+  browser.deploy("111");
+  const cache = browser.cache("111");
+  await cache.install();
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const wait = async (): Promise<void> => {
+    for (let round = 0; round < 4; round++) {
+      await new Promise(setImmediate);
+      context.mock.timers.tick(2_000);
+    }
+  };
+  let answer = (_: Response): void => undefined;
+  const slow = cache.fetchPage(get("/"), new Promise((resolve) => (answer = resolve)));
+  await wait();
+  answer(new Response("at last"));
+  assert.equal(await body(slow), "at last");
+  browser.hangs = true;
+  const [page, icons] = [cache.fetchPage(get("/teams/payments/designs/1")), cache.networkFirst(get("/icons.svg"))];
+  await wait();
+  assert.match(await body(page), /frame-111/);
+  assert.equal(await body(icons), "/icons.svg of 111");
 });
