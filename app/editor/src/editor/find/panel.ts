@@ -6,6 +6,7 @@ import { type Command, type EditorView, type KeyBinding, keymap, ViewPlugin } fr
 import { visibleSlice } from "../preview/visible/visible-text.ts";
 import { isLive } from "../basics/is-live.ts";
 import { findMatch, replaceAllMatches, replaceMatch } from "./commands.ts";
+import { matchCount } from "./count.ts";
 import { matchHighlights } from "./highlights.ts";
 
 /** A longer selection is not offered as the query, as in CodeMirror. In UTF-16 units. */
@@ -72,4 +73,4 @@ const buttons = ViewPlugin.define((view) => {
 });
 
 /** Find and Replace on what is seen. */
-export const visibleSearch: Extension = [Prec.high(keymap.of(keys)), buttons, matchHighlights];
+export const visibleSearch: Extension = [Prec.high(keymap.of(keys)), buttons, matchHighlights, matchCount];

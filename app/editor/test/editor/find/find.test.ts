@@ -1,12 +1,13 @@
 // Outside Source, Find matches what is seen, and Replace acts as typing would.
 import { history, undo } from "@codemirror/commands";
 import { syntaxTree } from "@codemirror/language";
-import { SearchQuery } from "@codemirror/search";
+import { SearchQuery, search, setSearchQuery } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { findMatch, replaceAllMatches, replaceMatch } from "../../../src/editor/find/commands.ts";
+import { sayCount, sayReplaced } from "../../../src/editor/find/count.ts";
 import { matchesIn } from "../../../src/editor/find/matches.ts";
 import { visibleSlice } from "../../../src/editor/preview/visible/visible-text.ts";
 import { hiddenSpans } from "../../../src/editor/preview/visible/spans.ts";
@@ -175,4 +176,15 @@ test("whatever is replaced in whatever line, exactly the seen characters change"
     const seen = visibleSlice(writer.state, { from: 0, to: writer.source.length });
     assert.equal(seen, expected, `${seed}: ${search} → ${replace} in ${text} gives ${writer.source}`);
   }
+});
+
+test("the panel counts what is seen, and in Source what is stored", () => {
+  const stateOf = (marked: string, words: string, view?: "source"): EditorState =>
+    new Writer(marked, view, search()).dispatch({ effects: setSearchQuery.of(new SearchQuery({ search: words })) }).state;
+  const text = "ab **«ab»** a**b**";
+  assert.deepEqual(
+    [stateOf(text, "ab"), stateOf(text, "ab", "source"), stateOf("a ab", "ab"), stateOf(text, "z"), stateOf(text, "")].map(sayCount),
+    ["2 of 3 matches", "2 of 2 matches", "1 match", "No matches", ""],
+  );
+  assert.equal(sayReplaced(stateOf(text, "ab")), "Replaced 3 matches");
 });
