@@ -54,6 +54,12 @@ test('pictures are pasted, dropped and chosen', async ({ team }) => {
     await expect.poll(() => savedText(page)).toMatch(/^First\.\n\n!\[a\]\(.*-90x40\.png\)\n\n!\[b\]\(.*-80x30\.png\)\n\nLast\.$/)
   })
 
+  await test.step('a photo with too many pixels is made smaller', async () => {
+    await clear(page)
+    await insertFiles(page, [{ name: 'a.png', width: 8000, height: 4000 }])
+    await expect.poll(() => savedText(page)).toMatch(/^!\[a\]\(.*-5656x2828\.png\)/)
+  })
+
   await test.step('the / menu opens a file chooser for a picture', async () => {
     await clear(page)
     // The listener must be registered before the key that opens the chooser.

@@ -2,11 +2,10 @@
 import { withActor } from "../../base/net/acting.ts";
 import { isPictureUrl } from "../../markdown/elements/picture-address.ts";
 import { PROXY_LIMIT } from "../../base/net/proxy-limit.ts";
-
-/** The server enforces the same limit. */
-const MAX_BYTES = 5 * 1024 * 1024;
+import { fitPicture, MAX_BYTES } from "./fit-picture.ts";
 
 const TOO_LARGE = "This picture is larger than 5 MB. Make it smaller, or save it as a JPEG, and try again.";
+const UNREADABLE = "The browser did not hand over this picture. Save it as a file, and add that.";
 const OFFLINE = "Pictures cannot be uploaded while you are offline. Keep writing, and try again when you are connected.";
 const UNKNOWN = "This picture could not be uploaded. Try again in a moment.";
 
@@ -31,9 +30,11 @@ export interface UploadOptions {
   isForComment?: boolean;
 }
 
-/** Uploads a file for the current team and returns its URL. */
-export function uploadPicture(file: Blob, { onProgress, signal, exact, isForComment }: UploadOptions): Promise<string> {
-  if (file.size > MAX_BYTES) return Promise.reject(new UploadError(TOO_LARGE, false));
+/** Uploads a file for the current team, made smaller if it must be, and returns its URL. */
+export async function uploadPicture(chosen: Blob, { onProgress, signal, exact, isForComment }: UploadOptions): Promise<string> {
+  const file = exact ? chosen : await fitPicture(chosen);
+  if (!file || file.size > MAX_BYTES) throw new UploadError(file ? TOO_LARGE : UNREADABLE, false);
+  signal?.throwIfAborted();
   return new Promise((resolve, reject) => {
     // Unlike `fetch`, XHR reports upload progress.
     const request = new XMLHttpRequest();
