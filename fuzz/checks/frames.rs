@@ -26,6 +26,7 @@ pub fn check(frame: &[u8]) {
             check_update(update);
         }
         Message::Awareness(states) => assert_eq!(wire::parse(&wire::awareness(states)), Ok(message)),
+        Message::Move(report) => assert_eq!(wire::parse(&wire::moved(report)), Ok(message)),
         Message::QueryAwareness | Message::Unknown => {}
     }
 }

@@ -1,6 +1,7 @@
 //! Losing access closes or downgrades open sockets immediately, without waiting for the next ping.
 
 mod events;
+mod moves;
 mod other_server;
 mod readers;
 

@@ -1,5 +1,6 @@
 //! Threads, suggestions and mentions.
 
+pub mod anchors;
 pub mod answer_changes;
 pub mod comment_versions;
 pub mod comments;

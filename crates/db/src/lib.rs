@@ -17,7 +17,7 @@ mod writer;
 mod writing;
 
 pub use discussion::{
-    answer_changes, comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads, why, withdrawals,
+    anchors, answer_changes, comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads, why, withdrawals,
 };
 pub use integrations::{channel_news, connections, deliveries, direct_messages, leases, pull_requests, readings};
 pub use library::{

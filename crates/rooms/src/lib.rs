@@ -13,6 +13,8 @@
 //!
 //! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`riders.rs`).
 //!
+//! A page also reports which text it has moved, so that colleagues' edits and comments can follow (`room/moving.rs`).
+//!
 //! The end of a writing session, a restore and a large deletion each save a checkpoint for the history.
 //!
 //! With several processes, each can have a room for the same document, and the log in PostgreSQL is the source of truth. The bus may lose,
@@ -49,6 +51,7 @@ pub mod lineage;
 pub mod log;
 pub mod merge;
 mod metrics;
+mod moves;
 mod peer;
 pub mod presence;
 mod queue;
@@ -157,6 +160,7 @@ impl Rooms {
             limits,
             metrics,
             link: bus.link().cloned(),
+            bus: bus.clone(),
             rooms: Mutex::default(),
             sockets: Mutex::default(),
             deletion_allowances: Mutex::default(),

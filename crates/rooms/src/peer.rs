@@ -135,6 +135,10 @@ pub struct PeerState {
     pub may_write: bool,
     /// Whether the client understands messages 100 to 102.
     pub acks: bool,
+    /// Whether the client has asked for reports of moved text.
+    pub wants_moves: bool,
+    /// The sync step 2 that brought its last edits. The room has forgotten text that was both written and moved in there.
+    pub offline_edits: Option<Bytes>,
     /// Update frames received, numbered from 1.
     frames: u64,
     /// The number of sync step 1 messages sent.
@@ -161,6 +165,8 @@ impl PeerState {
             scope,
             may_write,
             acks,
+            wants_moves: false,
+            offline_edits: None,
             frames: 0,
             step1_sent: 0,
             step2_received: 0,

@@ -36,6 +36,7 @@ pub struct SharedState {
     pub limits: Limits,
     /// The connection to other processes.
     pub link: Option<NatsLink>,
+    pub bus: bus::Bus,
     pub metrics: Arc<Metrics>,
     /// Never locked across an await. A handle is inserted before its document is loaded, so nothing is loaded twice.
     pub rooms: Mutex<HashMap<ProposalId, RoomHandle>>,

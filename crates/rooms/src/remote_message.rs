@@ -25,6 +25,8 @@ pub enum RemoteMessage {
     QueryPresence,
     /// The presence of readers, as an awareness message.
     Audience(Bytes),
+    /// A checked report of moved text.
+    Move(Bytes),
 }
 
 /// A log row sent over the bus.
@@ -59,6 +61,10 @@ impl RemoteMessage {
                 out.push(4);
                 put_bytes(&mut out, states);
             }
+            Self::Move(report) => {
+                out.push(5);
+                put_bytes(&mut out, report);
+            }
         }
         out.into()
     }
@@ -74,6 +80,7 @@ impl RemoteMessage {
             2 => Self::Presence(message.slice_ref(reader.bytes()?)),
             3 => Self::QueryPresence,
             4 => Self::Audience(message.slice_ref(reader.bytes()?)),
+            5 => Self::Move(message.slice_ref(reader.bytes()?)),
             _ => return Err(Malformed),
         };
         if reader.is_at_end() { Ok(decoded) } else { Err(Malformed) }
@@ -116,6 +123,7 @@ mod tests {
             (0..1i64 << 50).prop_map(RemoteMessage::Head),
             any::<Vec<u8>>().prop_map(|states| RemoteMessage::Presence(states.into())),
             any::<Vec<u8>>().prop_map(|states| RemoteMessage::Audience(states.into())),
+            any::<Vec<u8>>().prop_map(|report| RemoteMessage::Move(report.into())),
             Just(RemoteMessage::QueryPresence),
         ]
     }

@@ -9,6 +9,7 @@ use db::log::DocumentState;
 use deletions::Deletions;
 use final_text::FinalText;
 use model::ids::ProposalId;
+use moving::Moves;
 use ownership::Ownership;
 use remote::RemoteRooms;
 use tokio::sync::{mpsc, oneshot, watch};
@@ -35,6 +36,7 @@ mod deletions;
 mod final_text;
 mod maintenance;
 mod merging;
+mod moving;
 mod ownership;
 mod peers;
 mod remote;
@@ -84,6 +86,7 @@ pub(super) struct Room {
     /// The writing session since the last checkpoint.
     session: WritingSession,
     deletions: Deletions,
+    moves: Moves,
     last_edit: Instant,
     last_event: Instant,
     /// The end of the cooldown after a slow broadcast. Nothing is sent until then.
@@ -153,6 +156,7 @@ impl Room {
             compaction: None,
             session: WritingSession::default(),
             deletions,
+            moves: Moves::default(),
             last_edit: now,
             last_event: now,
             state_asked_at: None,
@@ -206,6 +210,7 @@ impl Room {
             }
             self.flush();
             self.flush_audience();
+            self.move_anchors().await;
             self.shared_seq.store(self.seq, Ordering::Relaxed);
         }
     }

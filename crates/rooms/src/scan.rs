@@ -35,17 +35,25 @@ pub struct ClientStructs<'a> {
     pub bytes: &'a [u8],
 }
 
-impl ClientStructs<'_> {
+impl<'a> ClientStructs<'a> {
     /// Returns the structs that are text, deleted or not, each as its id, its length, and its left and right neighbour.
     pub fn insertions(&self) -> impl Iterator<Item = (Id, u32, [Option<Id>; 2])> {
+        self.items().filter(|(_, item)| !matches!(item.info, GC | SKIP)).map(|(id, item)| (id, item.length, item.neighbours))
+    }
+
+    /// Returns the structs that still have their text, each as its id, its length and that text.
+    pub fn texts(&self) -> impl Iterator<Item = (Id, u32, &'a str)> {
+        self.items().filter(|(_, item)| !item.text.is_empty()).map(|(id, item)| (id, item.length, item.text))
+    }
+
+    fn items(&self) -> impl Iterator<Item = (Id, Item<'a>)> {
         let (mut reader, mut clock) = (Reader::new(self.bytes), self.clock);
-        let items = std::iter::from_fn(move || {
+        std::iter::from_fn(move || {
             let id = (self.client, clock);
             let item = read_item(&mut reader, id).ok()?;
             clock += item.length;
             Some((id, item))
-        });
-        items.filter(|(_, item)| !matches!(item.info, GC | SKIP)).map(|(id, item)| (id, item.length, item.neighbours))
+        })
     }
 }
 

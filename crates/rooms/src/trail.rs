@@ -63,6 +63,12 @@ impl Trail {
         document::text_of(&past)
     }
 
+    /// Returns everything that it keeps, oldest first.
+    pub fn updates(&self) -> impl Iterator<Item = &[u8]> {
+        let stretches = self.earlier.iter().chain([&self.current]);
+        stretches.flat_map(|stretch| std::iter::once(stretch.state.as_ref()).chain(stretch.updates.iter().map(AsRef::as_ref)))
+    }
+
     pub fn is_long(&self) -> bool {
         self.current.bytes > self.current.state.len() + SLACK_BYTES
     }

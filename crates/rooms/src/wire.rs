@@ -1,4 +1,4 @@
-//! The y-protocols socket messages and Quorum's four extensions.
+//! The y-protocols socket messages and Quorum's extensions.
 //! <https://github.com/yjs/y-protocols/blob/master/PROTOCOL.md>
 
 use bytes::Bytes;
@@ -16,6 +16,8 @@ const MODE: u8 = 101;
 const REFUSED: u8 = 102;
 /// Only with `presence=1`: how many people have the page open, and how many of them follow a presenter.
 const AUDIENCE: u8 = 103;
+/// Reports moved text, in both directions. A peer gets reports once it has sent an empty one.
+const MOVE: u8 = 104;
 
 /// An update with no insertions or deletions.
 pub const EMPTY_UPDATE: &[u8] = &[0, 0];
@@ -33,6 +35,8 @@ pub enum Message<'a> {
     Awareness(&'a [u8]),
     /// A request for everyone's presence.
     QueryAwareness,
+    /// A report of moved text.
+    Move(&'a [u8]),
     /// An unknown message type, possibly from a newer client.
     Unknown,
 }
@@ -49,6 +53,7 @@ pub fn parse(frame: &[u8]) -> Result<Message<'_>, Malformed> {
         },
         1 => Message::Awareness(reader.bytes()?),
         3 => Message::QueryAwareness,
+        104 => Message::Move(reader.bytes()?),
         _ => return Ok(Message::Unknown),
     };
     if reader.is_at_end() { Ok(message) } else { Err(Malformed) }
@@ -84,6 +89,10 @@ pub fn audience(present: usize, following: usize) -> Bytes {
     put(&mut out, present as u64);
     put(&mut out, following as u64);
     out.into()
+}
+
+pub fn moved(report: &[u8]) -> Bytes {
+    framed(&[MOVE], report)
 }
 
 pub fn mode(degraded: bool) -> Bytes {

@@ -44,6 +44,8 @@ pub struct Client {
     pub presence: HashMap<u64, (u32, serde_json::Value)>,
     /// The counts of message 103: how many are present, and how many follow.
     pub audience: Option<(u64, u64)>,
+    /// The reports of moved text received in message 104, in order.
+    pub moves: Vec<Vec<u8>>,
     /// The close code.
     pub closed: Option<u16>,
     /// Whether it answers sync step 1.
@@ -77,6 +79,7 @@ impl Client {
             updates: 0,
             presence: HashMap::new(),
             audience: None,
+            moves: vec![],
             closed: None,
             answers_step1: true,
         };
@@ -206,6 +209,7 @@ impl Client {
             }
             wire::Message::Awareness(states) => self.apply_presence(states),
             wire::Message::QueryAwareness => {}
+            wire::Message::Move(report) => self.moves.push(report.to_vec()),
             wire::Message::Unknown => {
                 let mut reader = Reader::new(frame);
                 match reader.number().unwrap() {

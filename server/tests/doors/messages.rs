@@ -22,11 +22,13 @@ enum MessageKind {
     Update,
     Awareness,
     QueryAwareness,
+    /// Asks for reports of moved text.
+    EmptyMove,
     Unknown,
 }
 
 /// The permission that each kind of message needs.
-const TABLE: [(MessageKind, Requirement); 7] = [
+const TABLE: [(MessageKind, Requirement); 8] = [
     (MessageKind::Step1, Read),
     (MessageKind::Step2, Write),
     (MessageKind::EmptyStep2, Read),
@@ -34,6 +36,8 @@ const TABLE: [(MessageKind, Requirement); 7] = [
     // Every reader can see who is present and announce their own presence.
     (MessageKind::Awareness, Read),
     (MessageKind::QueryAwareness, Read),
+    // A reader's own report is ignored without a refusal (`sockets/moves.rs`).
+    (MessageKind::EmptyMove, Read),
     // A newer client may send messages that we do not know.
     (MessageKind::Unknown, Read),
 ];
@@ -46,6 +50,7 @@ fn kinds(message: &wire::Message<'_>) -> &'static [MessageKind] {
         wire::Message::Update(_) => &[MessageKind::Update],
         wire::Message::Awareness(_) => &[MessageKind::Awareness],
         wire::Message::QueryAwareness => &[MessageKind::QueryAwareness],
+        wire::Message::Move(_) => &[MessageKind::EmptyMove],
         wire::Message::Unknown => &[MessageKind::Unknown],
     }
 }
@@ -81,6 +86,7 @@ fn every_kind_of_message_has_a_row() {
         wire::Message::Update(&[]),
         wire::Message::Awareness(&[]),
         wire::Message::QueryAwareness,
+        wire::Message::Move(&[]),
         wire::Message::Unknown,
     ];
     for kind in every.iter().flat_map(kinds) {
@@ -141,6 +147,10 @@ async fn send_message(client: &mut Client, kind: MessageKind, ada: &mut Client) 
             client.presence.clear();
             client.send_raw(vec![3]).await;
             client.until(|client| client.presence.contains_key(&ada)).await;
+        }
+        MessageKind::EmptyMove => {
+            client.send_raw(wire::moved(&[])).await;
+            client.wait_handled().await;
         }
         MessageKind::Unknown => {
             client.send_raw(vec![77, 1, 2]).await;

@@ -31,7 +31,7 @@ impl Document {
 
     /// Returns the order of the characters, and builds it on first use. A text that was stored with a forged edit has no single order, so
     /// the rule would refuse honest edits there.
-    fn order(&mut self) -> Result<Option<&mut Order>, Damaged> {
+    pub(crate) fn order(&mut self) -> Result<Option<&mut Order>, Damaged> {
         if self.order.is_none() {
             let state = self.encoded()?;
             self.order = Some(Order::of(&scan(&state, |_| 0).map_err(|_| Damaged)?));

@@ -81,6 +81,11 @@ impl Order {
         Ok(())
     }
 
+    /// Returns a value that grows along the text, or `None` for an unknown character. It is valid until the next insertion.
+    pub fn place(&self, id: Id) -> Option<(u64, u32)> {
+        Some((self.rank_of(id).ok()?, id.1))
+    }
+
     /// Checks the rule, and puts a run in its place.
     fn insert(&mut self, new: Run) -> Result<(), Forged> {
         let right = self.split(self.find(new.right)?, new.right.1);

@@ -78,7 +78,7 @@ impl Audience {
                 }
             }
             Ok(Message::QueryAwareness) => self.send(peer, &self.roster.frames()),
-            Ok(Message::Step1(_) | Message::Step2(_) | Message::Update(_) | Message::Unknown) => {}
+            Ok(Message::Step1(_) | Message::Step2(_) | Message::Update(_) | Message::Move(_) | Message::Unknown) => {}
             Err(_) => self.close(peer, CloseReason::MALFORMED),
         }
     }

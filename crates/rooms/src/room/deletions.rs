@@ -74,6 +74,11 @@ impl Deletions {
     pub fn new(state: Bytes) -> Self {
         Self { trail: Trail::new(state), runs: HashMap::new(), saved_clocks: HashMap::new() }
     }
+
+    /// Returns a state and the updates since, which still have the text of what was deleted lately.
+    pub fn past(&self) -> impl Iterator<Item = &[u8]> {
+        self.trail.updates()
+    }
 }
 
 impl Room {

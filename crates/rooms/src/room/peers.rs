@@ -74,6 +74,7 @@ impl Room {
                 }
                 Ok(())
             }
+            Ok(Message::Move(report)) => self.handle_move(peer, report),
             Ok(Message::Unknown) => Ok(()),
             Err(_) => {
                 self.close(peer, CloseReason::MALFORMED);

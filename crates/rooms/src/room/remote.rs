@@ -113,6 +113,7 @@ impl Room {
                 }
                 self.renew_audience();
             }
+            RemoteMessage::Move(report) => self.relay_move(Bytes::copy_from_slice(&report), None),
             RemoteMessage::Audience(states) => {
                 let _ = self.audience.presence.apply_remote(&states);
             }

@@ -105,8 +105,9 @@ impl Room {
         is_step2: bool,
         is_returned: bool,
     ) -> Result<(), Damaged> {
-        let Some(connection) = self.peers.get(&peer) else { return Ok(()) };
+        let Some(connection) = self.peers.get_mut(&peer) else { return Ok(()) };
         let account = connection.identity.account;
+        connection.offline_edits = (is_step2 && !scan.new_clocks.is_empty()).then(|| update.clone());
         let Ok(bytes) = self.document.admit(update, scan, is_step2)? else {
             tracing::warn!(document = %self.id, peer, bytes = update.len(), "received an insertion with impossible neighbours");
             self.close(peer, CloseReason::MALFORMED);
