@@ -35,6 +35,14 @@ test('pasted text becomes Markdown', async ({ team }) => {
     expect(await savedText(page)).toBe('\\# of 60*60\\*24')
   })
 
+  await test.step('text that could be Markdown keeps every sign, and one click chooses the other reading', async () => {
+    await clear(page)
+    await paste(page, { 'text/plain': '# limits\npool = 4*16*64\nwait = 30' })
+    await expect(editor(page).locator('.cm-line')).toContainText(['# limits', 'pool = 4*16*64', 'wait = 30'])
+    await page.getByRole('button', { name: 'Paste as Markdown' }).click()
+    expect(await savedText(page)).toBe('# limits\npool = 4*16*64\nwait = 30')
+  })
+
   await test.step('two numbered items that are cut and pasted stay items', async () => {
     await clear(page)
     await paste(page, { 'text/plain': '1. a\n2. b\n3. c' })
@@ -51,10 +59,12 @@ test('pasted text becomes Markdown', async ({ team }) => {
     await page.keyboard.type('hot path\n')
     await expect.poll(async () => (await page.locator('.cm-found-current').allTextContents()).join('')).toBe('hot path')
     await expect(editor(page)).not.toContainText('**')
+    await expect(page.locator('.cm-search-count')).toHaveText('1 of 3 matches')
     await page.getByRole('textbox', { name: 'Replace' }).pressSequentially('core\n')
     await expect.poll(() => savedText(page)).toContain('- **core**\n- [hot path]')
     await page.getByRole('button', { name: 'replace all' }).click()
     await expect.poll(() => savedText(page)).toBe('- **core**\n- [core](https://example.org/hot)\n- core')
+    await expect(page.locator('.cm-search-count')).toHaveText('Replaced 2 matches')
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+z')
     await expect.poll(() => savedText(page)).toBe('- **core**\n- [hot path](https://example.org/hot)\n- hot\n  path')
@@ -118,5 +128,15 @@ test('pasted text becomes Markdown', async ({ team }) => {
       'text/html': `<p>See <img src="data:image/png;base64,${dot}" alt="a dot"> and <b>more</b></p>`,
     })
     await expect.poll(() => savedText(page)).toMatch(/^See !\[a dot\]\(\/pictures\/\w+-1x1\.png\) and \*\*more\*\*$/)
+  })
+
+  await test.step('a picture with a blob: address is uploaded', async () => {
+    await clear(page)
+    const address = await page.evaluate(async () => {
+      const canvas = Object.assign(document.createElement('canvas'), { width: 30, height: 20 })
+      return URL.createObjectURL((await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve)))!)
+    })
+    await paste(page, { 'text/html': `<img src="${address}" alt="a chart">` })
+    await expect.poll(() => savedText(page)).toMatch(/^!\[a chart\]\(\/pictures\/\w+-30x20\.png\)\s*$/)
   })
 })

@@ -1,7 +1,7 @@
 // Two browsers editing one text: concurrently, offline and across restarts.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { editor, exportedText, openForTwo, saved, selectWords, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { editor, exportedText, openForTwo, saved, selectWords, status, typeAtEnd, writable } from '../fixtures/proposal.ts'
 
 test('concurrent and offline edits reach both browsers and the server', { tag: '@main' }, async ({ team }) => {
   const { ann, bo: ben } = await openForTwo(team, 'Begin.\n', 'editor')
@@ -71,10 +71,63 @@ test('deletions and ticks that cross a colleague’s edits are put right, or sho
     await bo.page.keyboard.type(' for now')
     await bo.page.keyboard.press('Alt+ArrowDown')
   })
-  const notice = ann.page.locator('.cell-versions')
-  await expect(notice.getByRole('definition')).toHaveText(['(empty)', 'low for now'])
-  await notice.getByRole('button', { name: 'Close' }).click()
-  await expect(notice).toHaveCount(0)
+  await expect.poll(() => exportedText(bo.page)).toMatch(/Cache \| very safe \|\n\| Queue \| +for now \|/)
+})
+
+test('moved text takes a colleague’s edits, caret and comment along', async ({ team }) => {
+  const [plan, risks] = ['## Plan\n\nWe will not ship on Friday.\n', '## Risks\n\nThe cache is cold.\n']
+  const { ann, bo } = await openForTwo(team, `${plan}\n${risks}`, 'editor')
+  for (const { page } of [ann, bo]) await expect(page.locator('.cm-content[aria-autocomplete][aria-busy="false"]')).toBeVisible()
+  const api = team.restClient(ann.email)
+  const proposal = await api.newest(1)
+  await api.comment(proposal, 'ship on Friday', 'Why not?')
+  const press = async (page: Page, ...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key)
+  }
+
+  await test.step('edits that cross a cut and paste are made again at the new place', async () => {
+    await ann.context.setOffline(true)
+    await expect(status(ann.page)).toContainText('Offline')
+    await expect(editor(bo.page).locator('.cm-other-caret')).toHaveCount(0)
+    await selectWords(ann.page, 'not ')
+    await press(ann.page, 'Backspace', 'End', 'ArrowLeft')
+    await ann.page.keyboard.type(' at noon')
+    await selectWords(bo.page, 'We will not ship on Friday.')
+    await press(bo.page, 'ControlOrMeta+x', 'ControlOrMeta+End', 'ControlOrMeta+v')
+    await saved(bo.page)
+    await ann.context.setOffline(false)
+    await expect.poll(() => exportedText(bo.page)).toMatch(/^## Plan\s+## Risks\s+The cache is cold\.\s+We will ship on Friday at noon\.\s*$/)
+  })
+
+  await test.step('the caret follows Alt+Up, and the mover’s Undo keeps the new words', async () => {
+    await api.edit(proposal, 'The cache is cold.', 'The cache is warm.')
+    await expect(editor(bo.page)).toContainText('warm')
+    await selectWords(bo.page, 'Risks')
+    await press(bo.page, 'ArrowRight', 'ControlOrMeta+End', 'Alt+ArrowUp')
+    await expect(editor(ann.page)).toContainText(/at noon.*warm/)
+    await ann.page.keyboard.type(' sharp')
+    await expect(editor(bo.page)).toContainText(/at noon sharp.*warm/)
+    await press(bo.page, 'ControlOrMeta+z')
+    await expect.poll(() => exportedText(bo.page)).toMatch(/warm\.\s+We will ship on Friday at noon sharp\.\s*$/)
+    await ann.page.reload()
+    await expect(editor(ann.page).locator('.cm-thread')).toHaveText(['ship on Friday'])
+  })
+
+  await test.step('a move by a program is not repaired on a guess: the writer sees both versions', async () => {
+    await writable(ann.page)
+    await ann.context.setOffline(true)
+    await expect(status(ann.page)).toContainText('Offline')
+    await selectWords(ann.page, 'cache')
+    await ann.page.keyboard.press('ArrowRight')
+    await ann.page.keyboard.type(' layer')
+    await api.edit(proposal, 'The cache is warm.', '')
+    await api.edit(proposal, '## Plan', '## Plan\n\nThe cache is warm.')
+    await ann.context.setOffline(false)
+    const notice = ann.page.locator('.notice.versions')
+    await expect(notice.getByRole('definition')).toHaveText(['layer', 'The cache is warm.'])
+    await notice.getByRole('button', { name: 'Close' }).click()
+    await expect(notice).toHaveCount(0)
+  })
 })
 
 test('people see each other again and keep writing through server restarts', async ({ team, quorum, servers }) => {

@@ -20,6 +20,7 @@ import { hints } from "./preview/hints.ts";
 import { PreviewSwitch } from "./setup/preview.ts";
 import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
+import type { Doubt } from "../sync/moves/doubts.ts";
 import { SharedText } from "../sync/shared-text.ts";
 import { anchoredDispatch } from "../base/viewport/editor/edit-anchor.ts";
 import { reachIntoWindow } from "../base/viewport/editor/first-text.ts";
@@ -53,6 +54,10 @@ export const loadTemplateEditor = () => whenLoaded(() => import("./setup/mount.t
 /** So is the code that writes the Markdown of comments and suggestions. Whoever sends one must hear of a failure at once. */
 export const loadWriter = () => import("./plain-fields/writer.ts");
 
+function onDoubt(doubt: Doubt): void {
+  void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt));
+}
+
 class Editor implements EditorHandle {
   readonly #emit: Emit;
   readonly #proposal: string;
@@ -83,9 +88,9 @@ class Editor implements EditorHandle {
     this.#proposal = options.proposal;
     this.#blocked = new BlockedNotice(root);
     this.#untilReady = reachIntoWindow(root);
-    this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true });
+    this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true, onDoubt });
     const { text, awareness } = this.#shared;
-    this.#threads = new ThreadMarks(text, () => this.#place.onThreads());
+    this.#threads = new ThreadMarks(text, () => this.#place.onThreads(), this.#shared.moves);
     this.#suggestionMarks = new SuggestionMarks(text, this.#shared.suggestions);
     this.#binding = new Binding(this.#shared, this.#suggestionMarks);
     this.#presence = new PresenceTracker(options, awareness, (people) => this.#updatePeople(people));
@@ -97,6 +102,7 @@ class Editor implements EditorHandle {
     this.#place = new EditorPlace(root, this.#view, emit);
     // Text restored by undo is new text to Yjs, so thread positions must be resolved again.
     this.#shared.undo.on("stack-item-popped", this.#resolve);
+    this.#shared.moves.listeners.add(this.#onSettled);
     void this.#shared.ready.then(() => {
       if (this.#destroyed) return;
       this.#ready = true;
@@ -181,6 +187,7 @@ class Editor implements EditorHandle {
   destroy(): void {
     this.#destroyed = true;
     this.#shared.undo.off("stack-item-popped", this.#resolve);
+    this.#shared.moves.listeners.delete(this.#onSettled);
     this.#place.destroy();
     this.#pauses.stop();
     void this.#blocked.update(false);
@@ -242,6 +249,10 @@ class Editor implements EditorHandle {
   readonly #resolve = (): void => {
     this.#threads.resolve(this.#view);
     this.#suggestionMarks.resolve(this.#view);
+  };
+
+  readonly #onSettled = (hasMoved: boolean): void => {
+    if (hasMoved && !this.#destroyed) this.#resolve();
   };
 
   /** Typing is enabled only once the binding matches the mode. */

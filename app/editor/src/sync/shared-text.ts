@@ -9,6 +9,10 @@ import { SuggestionStore } from "./suggestions/store.ts";
 import { SuggestionSender } from "./suggestions/sender.ts";
 import { AckLedger } from "./connection/ack-ledger.ts";
 import { park, unpark, type UndoableDoc } from "./undo/parked.ts";
+import { TextUndo } from "./undo/text-undo.ts";
+import type { Doubt } from "./moves/doubts.ts";
+import { MoveLink } from "./moves/link.ts";
+import { Moves } from "./moves/moves.ts";
 import { OfflineCopy } from "./offline/copy.ts";
 import { refusalOf, statusOf, type SyncState } from "./status.ts";
 import { postSuggestions } from "./suggestions/request.ts";
@@ -33,13 +37,15 @@ export class SharedText {
   readonly doc: Y.Doc;
   /** The Markdown. */
   readonly text: Y.Text;
-  readonly undo: Y.UndoManager;
+  readonly moves: Moves;
+  readonly undo: TextUndo;
   readonly awareness: Awareness;
   /** Resolves when there is text to show, from the offline copy or the server. */
   readonly ready: Promise<void>;
   readonly suggestions: SuggestionSender;
   readonly #ledger = new AckLedger();
   readonly #copy: OfflineCopy;
+  readonly #moveLink: MoveLink;
   readonly #emit: Emit;
   readonly #proposal: string;
   readonly #account: string;
@@ -63,14 +69,15 @@ export class SharedText {
   readonly #unwatch: () => void;
 
   /** With `keepsUndo`, it goes on with the document of the proposal's last editor, and leaves its own for the next. */
-  constructor(options: EditorOptions, emit: Emit, { keepsUndo = false } = {}) {
+  constructor(options: EditorOptions, emit: Emit, { keepsUndo = false, onDoubt }: { keepsUndo?: boolean; onDoubt?: (doubt: Doubt) => void } = {}) {
     this.#account = options.account;
     this.#parkingKey = keepsUndo ? `${options.account} ${options.proposal}` : null;
     const parked = this.#parkingKey === null ? null : unpark(this.#parkingKey);
     this.doc = parked?.doc ?? new Y.Doc();
     // The name is part of the protocol.
     this.text = this.doc.getText("content");
-    this.undo = parked?.undo ?? new Y.UndoManager(this.text);
+    this.moves = parked?.moves ?? new Moves(this.text);
+    this.undo = parked?.undo ?? new TextUndo(this.moves);
     this.awareness = new Awareness(this.doc);
     this.#emit = emit;
     this.#mode = options.mode;
@@ -93,6 +100,16 @@ export class SharedText {
       isTextSynced: () => this.#ledger.size === 0,
       onChange: () => this.#emitStatus(),
       random: Math.random,
+    });
+    this.#moveLink = new MoveLink(this.moves, {
+      key: `${account} ${proposal}`,
+      send: (report) => {
+        this.#flush();
+        this.#connection?.sendMove(report);
+      },
+      isSaved: () => this.#ledger.size === 0,
+      mayWrite: () => this.#mode === "writing" && !this.refused,
+      onDoubt: onDoubt ?? (() => undefined),
     });
     this.#unwatch = registerOpenText({
       proposal,
@@ -198,6 +215,7 @@ export class SharedText {
     if (this.#destroyed) return;
     this.#destroyed = true;
     this.#flush();
+    this.#moveLink.close();
     this.#unwatch();
     clearInterval(this.#tick);
     clearTimeout(this.#typingTimer);
@@ -210,7 +228,7 @@ export class SharedText {
     this.awareness.destroy();
     const hasSteps = this.undo.canUndo() || this.undo.canRedo() || (this.#mode === "suggesting" && this.text.length > 0);
     // Refused changes may be discarded in another tab, and must not come back from here.
-    if (this.#parkingKey !== null && hasSteps && !this.refused) park(this.#parkingKey, { doc: this.doc, undo: this.undo, wasCopied: this.#copy.available });
+    if (this.#parkingKey !== null && hasSteps && !this.refused) park(this.#parkingKey, { doc: this.doc, moves: this.moves, undo: this.undo, wasCopied: this.#copy.available });
     else this.doc.destroy();
   }
 
@@ -224,12 +242,16 @@ export class SharedText {
       ledger: this.#ledger,
       onUpdate: (update) => {
         this.#copy.addRemote(update);
+        this.#moveLink.receive();
         this.suggestions.onTextChanged();
       },
+      onMove: (report) => this.#moveLink.receive(report),
+      unsentMoves: () => this.#moveLink.unconfirmed,
       onCommitted: (ids) => {
         // The sync reply may have carried a change before its own flush, and the copy still needs it.
         this.#flush();
         this.#copy.markCommitted(ids);
+        this.#moveLink.confirm();
         this.suggestions.onTextChanged();
       },
       onChange: this.#emitStatus,
@@ -241,6 +263,7 @@ export class SharedText {
     clearTimeout(timeout);
     if (this.#destroyed) return;
     this.#addLoaded(unsent);
+    this.#moveLink.receive();
     if (found) this.#resolveReady();
     if (found && parked?.wasCopied) this.#connection.wantsWhole = false;
     // After a restore from a backup, the server may also lack text that it once acknowledged.

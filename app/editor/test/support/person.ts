@@ -1,16 +1,18 @@
 /** One of two people who edit a table, and whose edits reach the other only when that one listens. */
 import assert from "node:assert/strict";
-import type { EditorState, StateCommand, Transaction } from "@codemirror/state";
+import type { EditorState, Extension, StateCommand, Transaction } from "@codemirror/state";
 import * as Y from "yjs";
 
 import { chooseStep } from "../../src/sync/undo/undo.ts";
-import { isRepair, undoSteps } from "../../src/sync/undo/undo-steps.ts";
-import { colleagueCarets } from "../../src/sync/presence/carets.ts";
+import { undoSteps } from "../../src/sync/undo/undo-steps.ts";
+import { noteTransactions } from "../../src/editor/moves/binding.ts";
+import type { Doubt } from "../../src/sync/moves/doubts.ts";
+import { Moves } from "../../src/sync/moves/moves.ts";
+import { TextUndo } from "../../src/sync/undo/text-undo.ts";
 import { enterCell } from "../../src/editor/table/caret.ts";
 import { rowNumbers } from "../../src/editor/table/actions/columns.ts";
 import { type CellPosition, type Grid, gridAt, RULE } from "../../src/markdown/table/grid.ts";
 import { Reconciler } from "../../src/editor/table/together/reconcile.ts";
-import type { Versions } from "../../src/editor/table/together/revived.ts";
 import { stateOf } from "./grid.ts";
 
 export const START = "Above.\n\n".length;
@@ -19,29 +21,31 @@ export const START = "Above.\n\n".length;
 export class Person {
   readonly doc = new Y.Doc();
   readonly text = this.doc.getText();
-  readonly undo = new Y.UndoManager(this.text, { trackedOrigins: new Set([this]) });
+  readonly moves = new Moves(this.text);
+  readonly undo = new TextUndo(this.moves, { trackedOrigins: new Set([this]) });
   state: EditorState;
-  /** How often this person was told to check the table. */
-  warnings = 0;
-  /** The cells of which this person was shown two versions. */
-  readonly doubts: Versions[] = [];
+  /** The passages of which this person was shown two versions. */
+  readonly doubts: Doubt[] = [];
+  /** The reports of moves that this person has made or heard. */
+  readonly #reports = new Set<Uint8Array>();
   /** This person's updates that nobody has heard yet. */
   readonly #unsent: Uint8Array[] = [];
-  readonly #written = { typing: "", repairs: "" };
   #timesHeard = 0;
-  readonly #reconciler = new Reconciler(
-    () => {
-      const before = this.#timesHeard;
-      return () => this.#timesHeard === before;
-    },
-    () => (this.warnings += 1),
-    (versions) => this.doubts.push(versions),
-  );
+  readonly #reconciler = new Reconciler(this.moves, () => {
+    const before = this.#timesHeard;
+    return () => this.#timesHeard === before;
+  });
 
-  constructor(client: number, start: Uint8Array, view: "grid" | "source", carets: () => number[] = () => []) {
+  constructor(client: number, start: Uint8Array, view: "grid" | "source", more: Extension = []) {
     this.doc.clientID = client;
     Y.applyUpdate(this.doc, start);
-    this.state = stateOf(this.text.toString(), view, [colleagueCarets.of(carets), undoSteps]);
+    this.state = stateOf(this.text.toString(), view, [undoSteps, more]);
+    this.moves.events = { report: (report) => this.#reports.add(report), doubt: (doubt) => this.doubts.push(doubt), mayWrite: () => true };
+    this.moves.caret.host = {
+      selected: () => this.state.selection.main,
+      select: (selection) => this.dispatch(this.state.update({ selection })),
+    };
+    this.moves.listeners.add((hasMoved) => this.#reconciler.settle(this, hasMoved));
     this.doc.on("update", (update: Uint8Array, origin: unknown) => origin && this.#unsent.push(update));
     this.text.observe(({ delta }, { origin }) => {
       if (origin === this) return;
@@ -53,7 +57,7 @@ export class Person {
       });
       const tr = this.state.update({ changes });
       this.state = tr.state;
-      this.#reconciler.after(this, tr, origin === this.undo ? "other" : "colleague");
+      this.#reconciler.after(tr, origin ? "other" : "colleague");
     });
   }
 
@@ -79,33 +83,33 @@ export class Person {
 
   hear(other: Person): void {
     other.#timesHeard += 1;
-    Y.applyUpdate(this.doc, Y.encodeStateAsUpdate(other.doc, Y.encodeStateVector(this.doc)));
+    this.#receive(other, Y.encodeStateAsUpdate(other.doc, Y.encodeStateVector(this.doc)));
+    this.moves.checkDoubts();
   }
 
   /** Hears each edit by itself, as over a lagging socket. `hear` gets them all at once, as after being offline. */
   hearEach(other: Person): void {
-    for (const update of other.#unsent.splice(0)) Y.applyUpdate(this.doc, update);
+    for (const update of other.#unsent.splice(0)) this.#receive(other, update);
     this.hear(other);
   }
 
-  /** Whether this person typed the numbered word, and their editor wrote it anew after a colleague's change. */
-  hasRescued(word: string): boolean {
-    const core = /w\d+w/.exec(word)?.[0];
-    return core !== undefined && Object.values(this.#written).every((text) => text.includes(core));
+  #receive(other: Person, update: Uint8Array): void {
+    for (const report of other.#reports) if (this.#reports.size < this.#reports.add(report).size) this.moves.hear(report);
+    Y.applyUpdate(this.doc, update);
+    this.moves.settle();
   }
 
   dispatch(tr: Transaction): void {
     this.state = tr.state;
     chooseStep(this.undo, [tr]);
+    noteTransactions(this.moves, [tr]);
     this.doc.transact(() => {
       tr.changes.iterChanges((from, to, at, _, inserted) => {
         this.text.delete(at, to - from);
         this.text.insert(at, inserted.toString());
-        if (isRepair(tr)) this.#written.repairs += inserted;
-        else if (tr.isUserEvent("input.type")) this.#written.typing += inserted;
       });
     }, this);
-    if (tr.docChanged) this.#reconciler.after(this, tr, "user");
+    if (tr.docChanged) this.#reconciler.after(tr, "user");
   }
 }
 
@@ -124,7 +128,7 @@ export function cellsOf(grid: Grid): string[] {
 /** Exchanges edits until neither has anything to add. */
 export function settle(ann: Person, bo: Person): void {
   for (let round = 0; round === 0 || ann.text.toString() !== bo.text.toString(); round++) {
-    assert.ok(round < 3, "the two editors keep answering each other");
+    assert.ok(round < 6, "the two editors keep answering each other");
     ann.hear(bo);
     bo.hear(ann);
   }

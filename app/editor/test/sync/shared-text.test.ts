@@ -178,8 +178,8 @@ test("the next editor undoes what the last one deleted, and refills an offline c
     const shared = new SharedText({ proposal: "p", account, name: "Ann", mode: "writing", copy: LABEL }, () => undefined, { keepsUndo: true });
     const line = FakeSocket.last;
     line.open();
-    while (line.sent.length === 0) await new Promise(setImmediate);
-    const asked = protocol.decode(line.sent[0]!);
+    while (line.sent.length < 2) await new Promise(setImmediate);
+    const asked = protocol.decode(line.sent[1]!);
     assert.ok(asked.type === "step-1");
     line.say(protocol.step2(Y.encodeStateAsUpdate(server, asked.vector)));
     return { shared, known: Y.decodeStateVector(asked.vector).size };

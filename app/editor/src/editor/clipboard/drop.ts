@@ -9,7 +9,7 @@ import { selectedGrid } from "../../markdown/table/grid.ts";
 import { isMac } from "../../base/dom/platform.ts";
 import { type Copied, readCopied } from "./copy.ts";
 import { transferRows, wholeLines } from "./paste-rows.ts";
-import { textEdit } from "./paste-text.ts";
+import { otherReading, textEdit } from "./paste-text.ts";
 
 /** The views whose own selection is being dragged. */
 const dragging = new WeakSet<EditorView>();
@@ -29,7 +29,13 @@ export function dropEdit(state: EditorState, at: number, text: string, own: Copi
   const aimed = cut.state.update({ selection: { anchor: cut.changes.mapPos(at) }, userEvent: "select" }).state;
   const paste = aimed.update(textEdit(aimed, text, { own }));
   const selection = { anchor: paste.changes.mapPos(aimed.selection.main.head, -1), head: paste.newSelection.main.head };
-  return { changes: cut.changes.compose(paste.changes), selection, effects: paste.effects, userEvent, filter: false };
+  return {
+    changes: cut.changes.compose(paste.changes),
+    selection,
+    effects: paste.effects.filter((effect) => !effect.is(otherReading)),
+    userEvent,
+    filter: false,
+  };
 }
 
 export const dropping = EditorView.domEventHandlers({

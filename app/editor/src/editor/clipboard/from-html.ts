@@ -1,4 +1,5 @@
 /** Converts pasted HTML to Markdown. It loads with the other plugins, so that a paste is done before the next key. */
+import { wrapPreformatted } from "./html/code.ts";
 import { createConverter } from "./html/converter.ts";
 import { restoreCode } from "./html/find-code.ts";
 import { numberHeadings } from "./html/heading-numbers.ts";
@@ -13,6 +14,7 @@ const convert = createConverter(linkRules);
 export function htmlToMarkdown(html: string): string {
   const body = parseStyled(html);
   keepMeaning(body);
+  wrapPreformatted(body);
   if (isFromOffice(body)) {
     // Google Docs wraps everything in an inline element, around which Turndown would repeat the indent of the first line.
     const wrapper = body.querySelector('b[id^="docs-internal-guid"]');

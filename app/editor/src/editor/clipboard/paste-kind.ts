@@ -4,6 +4,7 @@ import type { SyntaxNode } from "@lezer/common";
 import { markdown } from "../../markdown/syntax/language.ts";
 import { hasMarkup } from "../typing/markers/conversions/conversions.ts";
 import { HARD_BREAK } from "../typing/paragraphs/lines.ts";
+import { isWrapped, losesAsMarkdown } from "./paste-loss.ts";
 
 /** Markdown shows itself early, and a longer text would be parsed twice. In UTF-16 units. */
 const SAMPLE_LENGTH = 50_000;
@@ -11,9 +12,6 @@ const SAMPLE_LENGTH = 50_000;
 const TYPED_BLOCK = /^(#{1,6} |> |[-+*] |\d{1,3}[.)] |```|~~~|---|<!--|\[\^[\p{L}\p{N}_-]+\]: |\[[^\]]+\]: +(https?:|[./#<])|.*\n[-=]{3})/u;
 /** In UTF-16 units. Typing a longer text would keep the writer waiting. */
 const MAX_REMARK = 2_000;
-/** Nobody wraps a text at fewer columns. */
-const MIN_WIDTH = 60;
-const SENTENCE_END = /[\p{Sentence_Terminal}:][\p{Pe}\p{Pf}"'*_`\s]*$/u;
 
 function blocksOf(text: string): SyntaxNode[] {
   const blocks: SyntaxNode[] = [];
@@ -34,17 +32,15 @@ export function isMarkdown(text: string, beginsLine: boolean): boolean {
   return ((beginsLine || text.includes("\n")) && hasBlocks(text)) || hasMarkup(text.slice(0, SAMPLE_LENGTH));
 }
 
+/** Whether several lines that look like Markdown would lose something by being read so. */
+export function isBetterPlain(text: string): boolean {
+  const sample = text.slice(0, SAMPLE_LENGTH);
+  return text.trim().includes("\n") && losesAsMarkdown(sample, markdown.parse(sample));
+}
+
 /** Whether Markdown was written as source: it has blocks or escapes, or is too long to be a remark. Other text has only the markup that typing it gives. */
 export function isSource(text: string): boolean {
   return text.length > MAX_REMARK || /\\[*_~`[\]<$]/.test(text) || hasBlocks(text);
-}
-
-/** Whether a paragraph's lines are full, break a sentence, and end with one. */
-function isWrapped(paragraph: string): boolean {
-  const lines = paragraph.split("\n");
-  const upper = lines.slice(0, -1);
-  const isFull = (line: string, index: number): boolean => line.length + /^\s*\S*/.exec(lines[index + 1]!)![0].length >= MIN_WIDTH;
-  return upper.every(isFull) && upper.some((line) => !SENTENCE_END.test(line)) && SENTENCE_END.test(lines.at(-1)!);
 }
 
 /** Joins the lines of plain text's wrapped paragraphs. */

@@ -1,19 +1,22 @@
 /** The edits that paste text at the selection: plain text as it stands, Markdown as source, and cells and rows as a table. */
-import type { EditorState, StateCommand, TransactionSpec } from "@codemirror/state";
+import { type EditorState, type StateCommand, StateEffect, type TransactionSpec } from "@codemirror/state";
 
 import { visibleTexts } from "../preview/visible/visible-text.ts";
 import { typedWords } from "../typing/markers/keyboard.ts";
 import { isLive } from "../basics/is-live.ts";
 import type { Change } from "../../markdown/table/cells.ts";
-import { selectedGrid } from "../../markdown/table/grid.ts";
+import { gridAt, selectedGrid } from "../../markdown/table/grid.ts";
 import { gapsAroundRows, rowsAsTable } from "../table/actions/insert-rows.ts";
 import { contentOf } from "../../markdown/table/row-lines.ts";
 import { escapeCell, flattenBlocks, parseMarkdownTable, parseTabSeparated, type Rows, toMarkdownTable } from "./cells.ts";
 import { type Copied, placeOf } from "./copy.ts";
 import { cellsOverCells, literalCells, overwriteCells } from "./paste-cells.ts";
 import { fitToContext, pasteStart } from "./paste-context.ts";
-import { isMarkdown, isSource, keepLines, unwrap } from "./paste-kind.ts";
+import { isBetterPlain, isMarkdown, isSource, keepLines, unwrap } from "./paste-kind.ts";
 import { withLineBreaks } from "./paste-lines.ts";
+import { hasIndentation, isDiff } from "./paste-loss.ts";
+import { withDollars } from "./paste-maths.ts";
+import { fencedCode } from "../../markdown/formatting/fence.ts";
 import { transferRows } from "./paste-rows.ts";
 import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
 
@@ -25,7 +28,19 @@ export interface Origin {
   hasHtml?: boolean;
   /** Whether it was pasted with Shift, and so is never Markdown. */
   isPlain?: boolean;
+  /** What the user has chosen beside the paste. */
+  reading?: Reading;
 }
+
+type Reading = "markdown" | "plain";
+
+/** How a paste could have been read instead. */
+export interface OtherReading {
+  text: string;
+  reading: Reading;
+}
+
+export const otherReading = StateEffect.define<OtherReading>();
 
 /** Pastes plain text as the clipboard's handler does. */
 export function pasteText(text: string, origin: Origin = {}): StateCommand {
@@ -40,7 +55,7 @@ export function pasteText(text: string, origin: Origin = {}): StateCommand {
 export function textEdit(state: EditorState, text: string, origin: Origin): TransactionSpec {
   const { own } = origin;
   const { from } = state.selection.main;
-  if (origin.isPlain && state.facet(isLive)) return continuesVerbatim(state, from) ? codeEdit(state, text) : literalEdit(state, text);
+  if (origin.isPlain && state.facet(isLive)) return continuesVerbatim(state, from) ? codeEdit(state, text) : plainEdit(state, text);
   const table = own?.kind === "words" ? null : tableEdit(state, own?.markdown ?? text, origin);
   if (table) return table;
   if (continuesVerbatim(state, from)) return codeEdit(state, text);
@@ -49,9 +64,19 @@ export function textEdit(state: EditorState, text: string, origin: Origin): Tran
   if (own) return own.kind === "words" ? wordsEdit(state, text, own) : markdownEdit(state, own.markdown, own.endsMidLine);
   const grid = selectedGrid(state);
   const beginsLine = !grid && /^(#+|\[.\])?$/.test(contentOf(state.sliceDoc(state.doc.lineAt(from).from, from)));
-  if (!isMarkdown(text, beginsLine)) return literalEdit(state, unwrap(text));
-  const source = isSource(text) ? text : typedWords(text);
-  return grid || !text.includes("\n") ? rawEdit(state, source) : markdownEdit(state, keepLines(source));
+  const formulas = withDollars(text);
+  const couldBeMarkdown = isMarkdown(formulas, beginsLine) || formulas !== text;
+  const reading = origin.reading ?? (couldBeMarkdown && !isBetterPlain(formulas) ? "markdown" : "plain");
+  const effects = couldBeMarkdown ? otherReading.of({ text, reading: reading === "plain" ? "markdown" : "plain" }) : [];
+  if (reading === "plain") return { ...plainEdit(state, couldBeMarkdown ? text : unwrap(text)), effects };
+  const source = isSource(formulas) || formulas !== text ? formulas : typedWords(text);
+  return { ...(grid || !text.includes("\n") ? rawEdit(state, source) : markdownEdit(state, keepLines(source))), effects };
+}
+
+/** Only a block of code shows indentation. */
+function plainEdit(state: EditorState, text: string): TransactionSpec {
+  if (selectedGrid(state) || !(hasIndentation(text) || isDiff(text))) return literalEdit(state, text);
+  return markdownEdit(state, fencedCode(text.replace(/^\s*\n|\s+$/g, ""), isDiff(text) ? "diff" : ""));
 }
 
 /** Returns null unless the text is rows or cells. */
@@ -91,7 +116,7 @@ function literalEdit(state: EditorState, text: string): TransactionSpec {
   return edit({ from, to, insert: withLineBreaks(state, from, text) }, "input.paste.text");
 }
 
-/** Threads follow a moved passage by its source, so copied words keep their wrapping and backslashes if they look the same with them. */
+/** A move takes along only what is pasted as it was cut, so copied words keep their wrapping and backslashes if they look the same with them. */
 function wordsEdit(state: EditorState, text: string, { markdown }: Copied): TransactionSpec {
   const [literal, source] = [literalEdit(state, text), markdownEdit(state, markdown, true)];
   const look = (edit: TransactionSpec): string => {
@@ -104,7 +129,7 @@ function wordsEdit(state: EditorState, text: string, { markdown }: Copied): Tran
 
 /** Code in a cell stays on one line. */
 function codeEdit(state: EditorState, text: string): TransactionSpec {
-  const grid = selectedGrid(state);
+  const grid = gridAt(state, state.selection.main.from);
   const code = grid ? text.replace(/^\s*\n|\n\s*$/g, "").replace(/\s*\n\s*/g, " ") : text;
   return state.facet(isLive) ? literalEdit(state, code) : sourceEdit(state, grid ? escapeCell(code) : code);
 }

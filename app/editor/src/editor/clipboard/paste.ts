@@ -14,6 +14,7 @@ import { hasOfficeCode } from "./html/office.ts";
 import { MEANINGFUL_STYLE, parseStyled } from "./html/styles.ts";
 import { linkSpec } from "../links/link-field.ts";
 import { linkDestination } from "../../markdown/formatting/link.ts";
+import { pasteChoice } from "./paste-choice.ts";
 import { transferRows } from "./paste-rows.ts";
 import { markdownEdit, pasteText } from "./paste-text.ts";
 import { uploader } from "../pictures/uploader.ts";
@@ -56,7 +57,7 @@ const pasting = EditorView.domEventHandlers({
 });
 
 /** The clipboard and dragging. */
-export const smartPaste: Extension = [pasting, copying, dropping];
+export const smartPaste: Extension = [pasting, pasteChoice, copying, dropping];
 
 function pasteMarkdown(view: EditorView, markdown: string): void {
   let [start, embedded]: [number, EmbeddedPicture[]] = [0, []];

@@ -6,6 +6,7 @@ import { yCollab } from "y-codemirror.next";
 import type { Mode } from "../../base/contract/contract.ts";
 import { whenLoaded } from "../../base/net/chunks.ts";
 import { observeComposition } from "../basics/input-method.ts";
+import { movingText } from "../moves/binding.ts";
 import type { SharedText } from "../../sync/shared-text.ts";
 import type { SuggestionMarks } from "../suggestions/marks.ts";
 import type { SuggestingMode } from "../suggestions/mode/index.ts";
@@ -44,7 +45,7 @@ export class Binding {
     this.#shared = shared;
     this.#marks = marks;
     // No awareness is passed, because `presence/carets.ts` draws the carets.
-    this.#writing = [sharedUndo(shared.text, shared.undo), yCollab(shared.text, null, { undoManager: false })];
+    this.#writing = [sharedUndo(shared.text, shared.undo), movingText(shared.moves), yCollab(shared.text, null, { undoManager: false })];
     this.extension = [undoSteps, this.#compartment.of(this.#writing), holdDuringComposition(shared)];
   }
 

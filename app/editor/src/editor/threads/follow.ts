@@ -1,8 +1,5 @@
-/** Follows a thread's passage through an edit, also one that rewrites or moves it. */
+/** Follows a thread's passage through an edit, also one that rewrites it or replaces the text around it. */
 import type { ChangeSet, Text } from "@codemirror/state";
-
-/** A shorter quote that turns up in a later edit is more likely a coincidence than a paste. In UTF-16 units. */
-const MIN_PASTED_LENGTH = 12;
 
 export interface FollowedRange {
   from: number;
@@ -23,8 +20,6 @@ interface Deleted {
 interface Insertion {
   from: number;
   text: string;
-  /** Its position in the text before the edit. */
-  before: number;
 }
 
 /** Returns where a text is inserted, if that happens exactly once. */
@@ -52,7 +47,7 @@ export class Edit {
     // An input method replaces all that it has written with each key.
     if (rewritten && replacement?.lines === 1 && replacement.length > 0) return this.#grow(from, to, rewritten);
     const deleted = from < to ? this.#describe(from, to) : rewritten;
-    const found = deleted ? (this.#find(deleted, from < to) ?? this.#findCells(from, to)) : null;
+    const found = deleted && from < to ? this.#find(deleted) : null;
     if (deleted && found !== null) return { from: found, to: found + deleted.quote.length };
     return this.#grow(from, to, deleted ?? { quote: "", lines: "", at: 0 });
   }
@@ -85,33 +80,15 @@ export class Edit {
   }
 
   /** Returns where the edit inserts a deleted passage, if it does so exactly once. */
-  #find({ quote, lines, at }: Deleted, isSameEdit: boolean): number | null {
-    const only = (wanted: string): number | null =>
-      wanted.length < (isSameEdit ? 1 : MIN_PASTED_LENGTH) ? null : findOnce(this.#inserted, wanted);
-    const whole = only(lines);
-    return whole === null ? only(quote) : whole + at;
-  }
-
-  /** Returns where a passage goes with its table's row or column, whose other cells often hold the same words. */
-  #findCells(from: number, to: number): number | null {
-    const line = this.before.lineAt(from);
-    if (from === to || to > line.to || !line.text.includes("|")) return null;
-    let [start, end] = [from, to];
-    this.changes.iterChangedRanges((fromA, toA) => {
-      if (fromA <= from && to <= toA) [start, end] = [Math.max(fromA, line.from), Math.min(toA, line.to)];
-    });
-    const [, pipe = "", cells = ""] = /^([\s>]*\|)?(.*?)\|?\s*$/.exec(this.before.sliceString(start, end)) ?? [];
-    const offset = from - start - pipe.length;
-    if (offset < 0 || offset + to - from > cells.length) return null;
-    const inRow = this.#inserted.filter(({ before, text }) => text !== "" && line.from <= before && before <= line.to);
-    const found = findOnce(inRow, cells) ?? findOnce(this.#inserted, cells);
-    return found === null ? null : found + offset;
+  #find({ quote, lines, at }: Deleted): number | null {
+    const whole = findOnce(this.#inserted, lines);
+    return whole === null ? findOnce(this.#inserted, quote) : whole + at;
   }
 
   get #inserted(): Insertion[] {
     if (this.#insertions) return this.#insertions;
     const insertions: Insertion[] = [];
-    this.changes.iterChanges((before, _toA, from, _toB, text) => insertions.push({ from, text: text.toString(), before }));
+    this.changes.iterChanges((_fromA, _toA, from, _toB, text) => insertions.push({ from, text: text.toString() }));
     this.#insertions = insertions;
     return insertions;
   }

@@ -4,6 +4,7 @@ import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate
 import type * as Y from "yjs";
 
 import type { LiveThread } from "../../base/contract/contract.ts";
+import type { Moves } from "../../sync/moves/moves.ts";
 import { viewOverlay, baseText, toView } from "../../sync/positions/base-text.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "./anchors.ts";
 import { decodePosition } from "../../sync/positions/relative-position.ts";
@@ -73,7 +74,7 @@ export class ThreadMarks {
   readonly #text: Y.Text;
   readonly #onResolved: () => void;
 
-  constructor(text: Y.Text, onResolved: () => void = () => undefined) {
+  constructor(text: Y.Text, onResolved: () => void = () => undefined, private readonly moves?: Moves) {
     this.#text = text;
     this.#onResolved = onResolved;
     this.extension = [
@@ -108,8 +109,11 @@ export class ThreadMarks {
 
   /** Returns null if the anchors' text has not arrived yet. */
   #anchored(state: EditorState, thread: LiveThread): FollowedRange | null {
-    const from = decodePosition(this.#text, thread.start);
-    const to = decodePosition(this.#text, thread.end);
+    // The server moves the anchors too, a moment later.
+    const { from, to } = this.moves?.movedRange(thread.start, thread.end) ?? {
+      from: decodePosition(this.#text, thread.start),
+      to: decodePosition(this.#text, thread.end),
+    };
     const { length } = baseText(state);
     if (from === null || to === null || length === 0 || Math.max(from, to) > length) return null;
     const end = toView(state, Math.max(from, to), -1);
@@ -125,7 +129,7 @@ export class ThreadMarks {
   }
 }
 
-/** Anchors cannot follow a passage that was retyped or moved, so what the editor has seen of that wins. */
+/** Anchors cannot follow a passage that was retyped, so what the editor has seen of that wins. */
 function chooseRange(anchored: FollowedRange | null, followed: FollowedRange | undefined): FollowedRange | null {
   if (!anchored || !followed) return anchored;
   const isPart = followed.rewritten && followed.from <= anchored.from && anchored.to <= followed.to;

@@ -12,7 +12,7 @@ import * as protocol from "./protocol.ts";
 import { republishLocalState, clearRemoteStates } from "./reconnect.ts";
 import { ReconnectingSocket } from "../../base/net/socket.ts";
 
-type TextFrame = Extract<protocol.Incoming, { type: "step-2" | "update" }>;
+type TextFrame = Extract<protocol.Incoming, { type: "step-2" | "update" | "move" }>;
 
 /** The server marks the arrival of an accepted version with a client id from here to twice this (`crates/rooms/src/reconcile.rs`). */
 const FIRST_MARKER = 2 ** 32;
@@ -29,6 +29,10 @@ export interface ConnectionOptions {
   onUpdate: (update: Uint8Array) => void;
   /** Called with the changes that are now on the server's disk. */
   onCommitted: (ids: string[]) => void;
+  /** Called with a colleague's report of a move. */
+  onMove: (report: Uint8Array) => void;
+  /** Returns the reports of moves among the unacknowledged changes. */
+  unsentMoves: () => readonly Uint8Array[];
   /** Called when anything that affects the status changes. */
   onChange: () => void;
 }
@@ -96,6 +100,10 @@ export class Connection {
     this.#socket.sendExpectingReply(protocol.update(update));
   }
 
+  sendMove(report: Uint8Array): void {
+    if (this.#canSend) this.#socket.send(protocol.move(report));
+  }
+
   /** Clears a refusal after a hold is released or a role granted. Refused changes go out with the next sync. */
   clearRefusal(): void {
     if (this.refused !== null && !isFinal(this.refused)) this.refused = null;
@@ -124,6 +132,7 @@ export class Connection {
     const { awareness, doc, ledger } = this.#options;
     this.link = "open";
     ledger.restart();
+    this.#socket.send(protocol.move(new Uint8Array()));
     this.#socket.send(protocol.step1(Y.encodeStateVector(this.wantsWhole ? new Map() : doc)));
     republishLocalState(awareness);
     this.#options.onChange();
@@ -154,6 +163,11 @@ export class Connection {
         this.#held.push(frame);
         this.#applyHeld();
         return;
+      case "move":
+        // A report can make this page edit, so it waits with the updates.
+        this.#held.push(frame);
+        this.#applyHeld();
+        return;
       case "awareness":
         applyAwarenessUpdate(awareness, frame.update, this);
         return;
@@ -179,7 +193,12 @@ export class Connection {
 
   #applyHeld(): void {
     if (this.#holdsRemote || this.#awaitsAck) return;
-    for (const { type, update } of this.#held.splice(0)) {
+    for (const frame of this.#held.splice(0)) {
+      if (frame.type === "move") {
+        this.#options.onMove(frame.report);
+        continue;
+      }
+      const { type, update } = frame;
       Y.applyUpdate(this.#options.doc, update, this);
       if (type === "step-2") [this.synced, this.wantsWhole] = [true, false];
       this.#options.onUpdate(update);
@@ -199,6 +218,7 @@ export class Connection {
     ledger.markSent(ledger.ids);
     this.#socket.send(protocol.step2(Y.encodeStateAsUpdate(doc, vector)));
     this.#answered = true;
+    for (const report of this.#options.unsentMoves()) this.sendMove(report);
   }
 
   #onLost(): void {

@@ -1,6 +1,6 @@
 /**
  * Frames of the Yjs socket: y-protocols (sync 0, awareness 1, query 3) and Quorum's own answers to clients that ask for them with
- * `?acks=1` (100 committed, 101 degraded, 102 refused). One socket message holds one frame.
+ * `?acks=1` (100 committed, 101 degraded, 102 refused). Message 104 reports a move, in both directions. One socket message holds one frame.
  *
  * @see https://github.com/yjs/y-protocols/blob/master/PROTOCOL.md
  */
@@ -13,6 +13,7 @@ const QUERY_AWARENESS = 3;
 const COMMITTED = 100;
 const DEGRADED = 101;
 const REFUSED = 102;
+const MOVE = 104;
 
 const STEP_1 = 0;
 const STEP_2 = 1;
@@ -28,6 +29,7 @@ export type Incoming =
   | { type: "committed"; upTo: number }
   | { type: "degraded"; degraded: boolean }
   | { type: "refused"; reason: string }
+  | { type: "move"; report: Uint8Array }
   | { type: "unknown" };
 
 /** Decodes a frame. Throws if it is truncated. */
@@ -46,6 +48,8 @@ export function decode(bytes: Uint8Array): Incoming {
       return { type: "degraded", degraded: decoding.readVarUint(decoder) === 1 };
     case REFUSED:
       return { type: "refused", reason: decoding.readVarString(decoder) };
+    case MOVE:
+      return { type: "move", report: decoding.readVarUint8Array(decoder) };
     default:
       return { type: "unknown" };
   }
@@ -73,6 +77,11 @@ export function step2(update: Uint8Array): Uint8Array {
 /** Sends one change. Counts as an update frame for acknowledgements. */
 export function update(bytes: Uint8Array): Uint8Array {
   return frame([SYNC, UPDATE], bytes);
+}
+
+/** Reports a move whose edit has just been sent. An empty report asks for the reports of others. */
+export function move(report: Uint8Array): Uint8Array {
+  return frame([MOVE], report);
 }
 
 export function awareness(bytes: Uint8Array): Uint8Array {

@@ -18,3 +18,12 @@ export function decodePosition(text: Y.Text, encoded: string): number | null {
     return null;
   }
 }
+
+/** Returns the character that a position sticks to, or null. */
+export function decodeId(encoded: string): Y.ID | null {
+  try {
+    return Y.decodeRelativePosition(fromBase64(encoded)).item;
+  } catch {
+    return null;
+  }
+}

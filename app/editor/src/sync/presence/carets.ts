@@ -2,7 +2,7 @@
  * Other users' carets and selections. Replaces y-codemirror's plugin, which sets a style attribute that our content security policy blocks, shows names
  * only on hover, and resolves every position on every key.
  */
-import { Annotation, Facet, RangeSet, type Extension, type Range } from "@codemirror/state";
+import { Annotation, RangeSet, type Extension, type Range } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
@@ -12,16 +12,11 @@ import { colourOf, displayName, type Presence } from "./people.ts";
 
 const caretsMoved = Annotation.define<true>();
 
-/** Tells where other users' carets are in the view. */
-export const colleagueCarets = Facet.define<() => number[]>();
-
 export function remoteCarets(text: Y.Text, awareness: Awareness): Extension {
-  let carets: RemoteCarets | null = null;
   return [
-    ViewPlugin.define((view) => (carets = new RemoteCarets(view, text, awareness)), {
+    ViewPlugin.define((view) => new RemoteCarets(view, text, awareness), {
       decorations: (plugin) => plugin.decorations,
     }),
-    colleagueCarets.of(() => carets?.positions() ?? []),
     caretTheme,
   ];
 }
@@ -42,12 +37,6 @@ class RemoteCarets {
     const hasMoved = update.transactions.some((tr) => tr.annotation(caretsMoved));
     if (hasMoved) this.decorations = this.#build();
     else if (update.docChanged) this.decorations = this.decorations.map(update.changes);
-  }
-
-  positions(): number[] {
-    const found: number[] = [];
-    for (const each = this.decorations.iter(); each.value; each.next()) if (each.from === each.to) found.push(each.from);
-    return found;
   }
 
   destroy(): void {

@@ -1,10 +1,14 @@
 /** Keeps the document of a closed editor, so that undo still works after a visit to another view of the proposal. */
 import * as Y from "yjs";
 
+import type { Moves } from "../moves/moves.ts";
+import type { TextUndo } from "./text-undo.ts";
+
 /** A document with its undo steps, which refer to deleted text that only this very document still has. */
 export interface UndoableDoc {
   doc: Y.Doc;
-  undo: Y.UndoManager;
+  moves: Moves;
+  undo: TextUndo;
   /** Whether the offline copy had all of it when its editor closed. */
   wasCopied: boolean;
 }

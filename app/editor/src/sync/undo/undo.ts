@@ -7,6 +7,7 @@ import { EditorView, keymap, ViewPlugin, type ViewUpdate } from "@codemirror/vie
 import { ySyncAnnotation, ySyncFacet } from "y-codemirror.next";
 import * as Y from "yjs";
 
+import type { TextUndo } from "./text-undo.ts";
 import { beginsStep, continuesComposition, isRepair } from "./undo-steps.ts";
 
 /** Offsets in the shared text. */
@@ -30,12 +31,12 @@ const SELECTION = "selection";
 /** Remembers the selection before each undo and redo step. */
 export class SelectionHistory {
   readonly #text: Y.Text;
-  readonly #undo: Y.UndoManager;
+  readonly #undo: TextUndo;
   readonly #restore: (selected: SelectionOffsets) => void;
   #before: RelativeSelection | null = null;
 
   /** `restore` receives the saved selection, mapped to the current text. */
-  constructor(text: Y.Text, undo: Y.UndoManager, restore: (selected: SelectionOffsets) => void) {
+  constructor(text: Y.Text, undo: TextUndo, restore: (selected: SelectionOffsets) => void) {
     this.#text = text;
     this.#undo = undo;
     this.#restore = restore;
@@ -74,10 +75,8 @@ export class SelectionHistory {
 
   readonly #onPopped = ({ stackItem }: { stackItem: StackItem }): void => {
     const place = stackItem.meta.get(SELECTION) as RelativeSelection | undefined;
-    const { doc } = this.#text;
-    const anchor = place && doc && Y.createAbsolutePositionFromRelativePosition(place.anchor, doc);
-    const head = place && doc && Y.createAbsolutePositionFromRelativePosition(place.head, doc);
-    if (anchor && head) this.#restore({ anchor: anchor.index, head: head.index });
+    const [anchor, head] = place ? [this.#undo.offsetOf(place.anchor), this.#undo.offsetOf(place.head)] : [];
+    if (anchor !== undefined && head !== undefined) this.#restore({ anchor, head });
   };
 }
 
@@ -89,7 +88,7 @@ export function chooseStep(undo: Y.UndoManager, transactions: readonly Transacti
 }
 
 /** Must come before the Yjs binding, so that it sees the shared text before each change. */
-export function sharedUndo(text: Y.Text, undo: Y.UndoManager): Extension {
+export function sharedUndo(text: Y.Text, undo: TextUndo): Extension {
   const selections = ViewPlugin.define((view) => {
     const binding = view.state.facet(ySyncFacet);
     undo.addTrackedOrigin(binding);

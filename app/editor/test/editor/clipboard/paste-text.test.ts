@@ -2,10 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { Transaction } from "@codemirror/state";
 import { HtmlRenderer, Parser } from "commonmark";
 
 import { dropEdit } from "../../../src/editor/clipboard/drop.ts";
 import { htmlToMarkdown } from "../../../src/editor/clipboard/from-html.ts";
+import { pastedPictures } from "../../../src/base/dom/transferred-pictures.ts";
+import { pasteChoice, pasteOtherwise } from "../../../src/editor/clipboard/paste-choice.ts";
+import { extractPictures } from "../../../src/editor/pictures/embedded-pictures.ts";
+import type { AddressedPicture } from "../../../src/embeds/pictures/fit-picture.ts";
 import { pasteText } from "../../../src/editor/clipboard/paste-text.ts";
 import { Writer } from "../../support/writer.ts";
 
@@ -207,4 +212,66 @@ test("a remark with some Markdown keeps its other signs, and Shift keeps them al
   const writer = new Writer("^");
   writer.run(pasteText("# of **users**", { isPlain: true }));
   assert.equal(writer.shown, "# of **users**");
+});
+
+test("settings, code and diffs keep every sign, line and indentation", () => {
+  assert.equal(
+    read(new Writer("^").paste("# limits\npool = 4*16*64\nwait = 30").source),
+    "<p># limits<br />pool = 4*16*64<br />wait = 30</p>",
+  );
+  assert.equal(read(new Writer("^").paste("# build\nmake\n\n# run\n./a").source), "<p># build<br />make</p><p># run<br />./a</p>");
+  assert.equal(read(new Writer("^").paste("# sizes\n\npool = 4*16*64").source), "<p># sizes</p><p>pool = 4*16*64</p>");
+  const blocks = [
+    ["diff", "- wait = 30\n+ wait = 60"],
+    ["diff", "--- a/x\n+++ b/x\n@@ -1 +1 @@\n keep\n-old\n+new"],
+    ["", "db:\n  host: a\n  port: 1"],
+    ["", "steps:\n  - build\n  - test"],
+    ["", "- name: a\n  port: 1\n- name: b\n  port: 2"],
+    ["", "---\n# ports\nweb:\n  port: 1"],
+    ["", "def a():\n    return 2*3*4\n\n\ndef b():\n    pass"],
+  ];
+  for (const [language, text] of blocks)
+    assert.equal(new Writer("^").paste(`${text}\n`).source.trim(), `\`\`\`${language}\n${text}\n\`\`\``);
+  for (const text of [
+    "- a\n- b\n  - c",
+    "## Risks\nNone so far.\n\n## Plan\n1. Build\n2. Ship",
+    "# Plan\nWe **build** it.\n- a\n- b",
+    "# Title",
+  ])
+    assert.equal(new Writer("^").paste(text).source, text);
+});
+
+test("the other reading of a paste is one step away, also after a colleague's edit elsewhere", () => {
+  for (const [text, other] of [
+    ["# limits\nwait = 30", "# limits\nwait = 30"],
+    ["- a\n- b", "\\- a  \n\\- b"],
+  ] as const) {
+    const writer = new Writer("x\n\n^", "formatted", pasteChoice).paste(text);
+    writer.dispatch({ changes: { from: 0, insert: "y" }, annotations: Transaction.remote.of(true) });
+    assert.ok(writer.run(pasteOtherwise));
+    assert.equal(writer.marked, `yx\n\n${other}^`);
+  }
+  assert.equal(new Writer("^", "formatted", pasteChoice).paste("Plain words").run(pasteOtherwise), false);
+  assert.equal(new Writer("^", "formatted", pasteChoice).paste("- a\n- b").type("c").run(pasteOtherwise), false);
+});
+
+test("a chatbot's formulas become formulas, and escaped brackets stay", () => {
+  check([
+    ["^", "The cost is \\( n^2 \\) for \\(n\\) rows.", "The cost is $n^2$ for $n$ rows.^"],
+    ["^", "## Cost\n\n\\[\n\\frac{a}{b}\n\\]\n\n`\\( x \\)` and \\[1\\]", "## Cost\n\n$$\n\\frac{a}{b}\n$$\n\n`\\( x \\)` and \\[1\\]^"],
+  ]);
+});
+
+test("code whose style keeps its lines is a block, and a picture with a blob address is uploaded", () => {
+  const lines = '<span><span class="linenumber">1</span>a:\n</span><span><span class="linenumber">2</span>  b: 1</span>';
+  assert.equal(htmlToMarkdown(`<code class="language-yaml" data-style="white-space: pre;">${lines}</code>`), "```yaml\na:\n  b: 1\n```");
+  assert.equal(htmlToMarkdown('<p>Run <code data-style="white-space: pre-wrap">make</code></p>'), "Run `make`");
+  const { text, pictures } = extractPictures(htmlToMarkdown('<p>See <img alt="Plan" src="blob:http://quorum.example/1-2"></p>'));
+  assert.deepEqual(
+    [text, pictures.map(({ file }) => [file.name, (file as AddressedPicture).address])],
+    ["See ", [["Plan.png", "blob:http://quorum.example/1-2"]]],
+  );
+  const file = new File([], "image.png", { type: "image/png" });
+  const taken = (plain: string): number => pastedPictures({ files: [file], getData: () => plain } as unknown as DataTransfer).length;
+  assert.deepEqual([taken("https://example.org/plan"), taken("a\tb")], [1, 0]);
 });

@@ -9,6 +9,7 @@ import type { CellPosition } from "../../../src/markdown/table/grid.ts";
 import { rowKeys } from "../../../src/editor/table/keys.ts";
 import { moveColumn, moveRow } from "../../../src/editor/table/actions/moves.ts";
 import { deleteRow, insertRow } from "../../../src/editor/table/actions/rows.ts";
+import { decodePosition, encodePosition } from "../../../src/sync/positions/relative-position.ts";
 import { KEYS, select, type } from "../../support/grid.ts";
 import { begin, cellsOf, Person, settle } from "../../support/person.ts";
 
@@ -36,17 +37,10 @@ function act(person: Person, [action, row, column]: Step): void {
 const shown = (person: Person): string[] => cellsOf(person.grid).map((cell) => cell.trim());
 
 /** Ann takes a step while Bo types `X`, and Bo types `Y` after hearing of the step. */
-function cross(
-  table: string,
-  step: Step,
-  position: CellPosition,
-  where: "from" | "to" | "all",
-  { client = 2, seesBo = false } = {},
-): Person {
+function cross(table: string, step: Step, position: CellPosition, where: "from" | "to" | "all", client = 2): Person {
   const bo = new Person(3, begin(table), "grid");
-  const ann = new Person(client, begin(table), "grid", () => (seesBo ? [caret] : []));
+  const ann = new Person(client, begin(table), "grid");
   bo.enter(position, where);
-  const caret = bo.state.selection.main.head;
   act(ann, step);
   bo.do(type("X"));
   bo.hear(ann);
@@ -74,7 +68,7 @@ test("typing stays in its cell while a colleague moves or adds rows and columns"
         ] as const) {
           const letter = "abcdefghijkl"[index]!;
           const typed = { from: `XY${letter}`, to: `${letter}XY`, all: "XY" }[where];
-          const ann = cross(table, step, position, where, { client, seesBo: where !== "all" && (index + number) % 2 === 0 });
+          const ann = cross(table, step, position, where, client);
           const expected = shown(alone).map((cell) => (cell === letter ? typed : cell));
           assert.deepEqual(shown(ann), expected, `step ${number}, ${where} ${letter}, client ${client}\n${ann.text}`);
         }
@@ -104,7 +98,7 @@ test("typing at the open ends of a header stays in the table while the cell is d
       [2, "to"],
     ] as const) {
       for (const client of [2, 4]) {
-        const ann = cross(STYLES[2]!, [action, 0, column], { row: 0, column }, where, { client, seesBo: true });
+        const ann = cross(STYLES[2]!, [action, 0, column], { row: 0, column }, where, client);
         assert.match(ann.grid.line(0).text, /X/);
       }
     }
@@ -138,7 +132,6 @@ test("two people who move the same row or column at the same moment leave every 
         letter % 3 === letters[at % 3] && Math.abs(letter - letters[at - (at % 3)]!) < 3;
       assert.ok(letters.every(isInPlace), `${say}\n${ann.text}`);
       assert.equal(ann.state.sliceDoc(ann.state.selection.main.head - 1, ann.state.selection.main.head), own, `${say}: the caret`);
-      assert.equal(ann.warnings, 1);
     }
   }
 });
@@ -150,7 +143,7 @@ test("a row that a colleague copies after seeing it move stays twice", () => {
   bo.do(select(bo.text.toString().indexOf("d")), rowKeys.find(({ key }) => key === "Shift-Alt-ArrowDown")!.run as never);
   settle(ann, bo);
   assert.equal(shown(ann).join(""), "abcghidefdefjkl");
-  assert.equal(ann.warnings, 0);
+  assert.deepEqual(ann.doubts, []);
 });
 
 /** Deletes the first `word` at or after a cell, with one Backspace for each letter. */
@@ -220,25 +213,103 @@ test("two people's deletions follow a third one's move, and nothing is written t
   assert.equal(shown(bo).join(), "n,Risk,2,None,1,is not safe,3,Low");
 });
 
-test("the writer is shown both versions if the colleague also rewrote the cell", () => {
-  const [ann, bo] = pair();
-  erase(bo, "not ");
-  ann.enter({ row: 1, column: 1 }, "all");
-  ann.do(type("It cannot fail"));
-  act(ann, DOWN);
-  bo.hear(ann);
-  assert.deepEqual(bo.doubts, [{ own: "It is very safe", theirs: "It cannot fail" }]);
-  assert.ok(shown(bo).includes("It cannot fail"));
+test("a deletion follows its cell however late the move comes, and leaves the colleague's new words alone", () => {
+  for (const [words, expected] of [
+    ["", "It is very safe"],
+    ["It cannot fail", "It cannot fail"],
+  ] as const) {
+    const [ann, bo] = pair();
+    erase(bo, "not ");
+    new Person(4, begin(RISKS), "grid").hear(bo);
+    bo.wait();
+    ann.enter({ row: 1, column: 1 }, "all");
+    if (words) ann.do(type(words));
+    act(ann, DOWN);
+    settle(ann, bo);
+    assert.deepEqual([shown(ann).at(5), bo.doubts], [expected, []]);
+  }
 });
 
-test("the writer is shown both versions if the old text comes back much later", () => {
+test("the writer is shown both versions if the move comes without a report", () => {
   const [ann, bo] = pair();
   erase(bo, "not ");
-  new Person(4, begin(RISKS), "grid").hear(bo);
-  bo.wait();
+  ann.moves.events = null;
   act(ann, DOWN);
   bo.hear(ann);
-  assert.deepEqual(bo.doubts, [{ own: "It is very safe", theirs: "It is not very safe" }]);
+  assert.deepEqual(bo.doubts, [{ did: "deleted", own: "not", theirs: "| 1 | It is not very safe |" }]);
+});
+
+/** Both orders of the two writers' numbers decide differently between simultaneous edits. */
+function crossBothWays(first: (ann: Person) => void, second: (bo: Person) => void, expected: string): void {
+  for (const client of [2, 4]) {
+    const [ann, bo] = [new Person(client, begin(PADDED), "grid"), new Person(3, begin(PADDED), "grid")];
+    first(ann);
+    second(bo);
+    settle(ann, bo);
+    const rows = Array.from({ length: ann.grid.height }, (_, row) =>
+      ann.grid
+        .row(row)
+        .cells.map((cell) => ann.grid.text(cell) || "_")
+        .join(""),
+    );
+    assert.equal(rows.join(" "), expected, ann.text.toString());
+  }
+}
+
+test("a new row gets the columns that a colleague adds, deletes or moves at that moment", () => {
+  const addRow = (person: Person): void => {
+    act(person, [insertRow(1), 1, 0]);
+    for (const [column, letter] of [..."xyz"].entries()) {
+      person.enter({ row: 2, column }, "to");
+      person.do(type(letter));
+    }
+  };
+  const cases: [Step, string][] = [
+    [[insertColumn(0), 1, 0], "_abc _def _xyz _ghi _jkl"],
+    [[insertColumn(1), 1, 1], "ab_c de_f xy_z gh_i jk_l"],
+    [[insertColumn(1), 1, 2], "abc_ def_ xyz_ ghi_ jkl_"],
+    [[deleteColumn, 1, 1], "ac df xz gi jl"],
+    [[moveColumn(2), 1, 0], "bca efd yzx hig klj"],
+    [[moveColumn(-1), 1, 1], "bac edf yxz hgi kjl"],
+  ];
+  for (const [step, expected] of cases) crossBothWays((ann) => act(ann, step), addRow, expected);
+});
+
+test("a row's move and a column's move add up, and so do a row's move and a new column", () => {
+  for (const row of MOVES.slice(4)) {
+    for (const column of [...MOVES.slice(0, 4), [insertColumn(0), 1, 0], [insertColumn(1), 1, 2], [deleteColumn, 1, 1]] as Step[]) {
+      const alone = new Person(2, begin(PADDED), "grid");
+      for (const step of [row, column]) act(alone, step);
+      const expected = Array.from({ length: 4 }, (_, at) =>
+        alone.grid
+          .row(at)
+          .cells.map((cell) => alone.grid.text(cell) || "_")
+          .join(""),
+      );
+      crossBothWays(
+        (ann) => act(ann, row),
+        (bo) => act(bo, column),
+        expected.join(" "),
+      );
+    }
+  }
+});
+
+test("a row that is deleted stays away if it is moved, and keeps only the words that were typed in it", () => {
+  for (const [row, by] of [
+    [1, 1],
+    [2, 1],
+    [3, -1],
+  ] as const) {
+    const rows = ["abc", "def", "ghi", "jkl"];
+    const remove = (person: Person): void => act(person, [deleteRow, row, 0]);
+    crossBothWays(remove, (bo) => act(bo, [moveRow(by), row, 0]), rows.toSpliced(row, 1).join(" "));
+    const write = (person: Person): void => {
+      person.enter({ row, column: 1 }, "to");
+      person.do(type("X"));
+    };
+    crossBothWays(remove, write, rows.with(row, "_X_").join(" "));
+  }
 });
 
 test("a colleague who has seen a deletion may move the cell, or write its row anew with the old text", () => {
@@ -273,4 +344,28 @@ test("a header survives that one person empties its open end while another types
   bo.do(type("X"));
   settle(ann, bo);
   assert.equal(shown(ann).join(""), "abXdefghijkl");
+});
+
+test("a comment moves with its cell on both pages, also where other cells hold the same word", () => {
+  for (const [action, rowOrder, columnOrder] of [
+    [moveRow(1), [0, 2, 1, 3], [0, 1, 2]],
+    [moveColumn(1), [0, 1, 2, 3], [1, 0, 2]],
+  ] as const) {
+    const [ann, bo] = pair("| a | b | c |\n| - | - | - |\n| Yes | Yes | No |\n| Yes | Yes | Yes |\n| Yes | Yes | Later |");
+    const comments = CELLS.map(({ row, column }) => ann.grid.row(row).cells[column]!).map(
+      ({ from, to }) => [encodePosition(ann.text, from, 0), encodePosition(ann.text, to, -1)] as const,
+    );
+    act(ann, [action, 1, 0]);
+    settle(ann, bo);
+    for (const { moves, text, grid } of [ann, bo]) {
+      CELLS.forEach(({ row, column }, at) => {
+        const [start, end] = comments[at]!;
+        const { from, to } = grid.row(rowOrder[row]!).cells[columnOrder[column]!]!;
+        assert.deepEqual(moves.movedRange(start, end) ?? { from: decodePosition(text, start), to: decodePosition(text, end) }, {
+          from,
+          to,
+        });
+      });
+    }
+  }
 });

@@ -5,14 +5,13 @@ import { EditorState, type StateCommand } from "@codemirror/state";
 
 import { cellsOverCells, overwriteCells } from "../../../src/editor/clipboard/paste-cells.ts";
 import { transferRows } from "../../../src/editor/clipboard/paste-rows.ts";
-import { gridAfter, tableCommand } from "../../../src/editor/table/actions/actions.ts";
+import { tableCommand } from "../../../src/editor/table/actions/actions.ts";
 import { alignColumn, appendColumn, deleteColumn, insertColumn } from "../../../src/editor/table/actions/columns.ts";
 import { deleteRow, insertRow } from "../../../src/editor/table/actions/rows.ts";
 import { gridAt, selectedGrid } from "../../../src/markdown/table/grid.ts";
 import { selectedCells } from "../../../src/editor/table/input.ts";
 import { moveColumn, moveRow } from "../../../src/editor/table/actions/moves.ts";
 import { NEW_TABLE } from "../../../src/editor/table/actions/new-table.ts";
-import { Edit } from "../../../src/editor/threads/follow.ts";
 import { marked, run, select, stateOf, type } from "../../support/grid.ts";
 
 const HEAD = "| a | b |\n| --- | --- |\n";
@@ -144,23 +143,6 @@ test("no words are ever lost, whatever the table is like", () => {
         assert.equal(content(text), content(source), JSON.stringify({ source, at, text }));
         assert.ok(gridAt(result, 1), JSON.stringify({ source, at, text }));
       }
-    }
-  }
-});
-
-test("a comment moves with its cell, also where other cells hold the same word", () => {
-  const rows = ["| Yes | Yes | No |", "| Yes | Yes | Yes |", "| Yes | Yes | Later |"];
-  const state = stateOf(`| a | b | c |\n| - | - | - |\n${rows.join("\n").replace("Yes", "^Yes")}`);
-  const grid = selectedGrid(state)!;
-  for (const [action, rowOrder, columnOrder] of [
-    [moveRow(1), [0, 2, 1, 3], [0, 1, 2]],
-    [moveColumn(1), [0, 1, 2, 3], [1, 0, 2]],
-  ] as const) {
-    const changes = state.changes(action(grid, { row: 1, column: 0 }, state)!.changes);
-    for (const [row, column] of [1, 2, 3].flatMap((row) => [0, 1, 2].map((column) => [row, column] as const))) {
-      const { from, to } = new Edit(changes, state.doc).follow(grid.row(row).cells[column]!);
-      const cell = gridAfter(grid, changes).row(rowOrder[row]!).cells[columnOrder[column]!]!;
-      assert.deepEqual([from, to], [cell.from, cell.to], `row ${row}, column ${column}`);
     }
   }
 });

@@ -117,9 +117,7 @@ function session(seed: number, actions: TableAction[], cross: boolean, deletes: 
   assert.ok(between, say("the text around the table changed"));
   for (const kept of [...words, ...untouched]) assert.ok(between.includes(kept), say(`“${kept}” is lost`));
   for (const [word, deleter] of deleted) {
-    // A word that a move has left in the wrong cell is its writer's to put right, even if the mover deletes it there meanwhile.
-    if (people.some((person) => person !== deleter && person.hasRescued(word))) continue;
-    const isTold = deleter.doubts.some(({ theirs }) => theirs.includes(word)) || (cross && people.some(({ warnings }) => warnings > 0));
+    const isTold = deleter.doubts.some(({ theirs }) => theirs.includes(word));
     assert.ok(!between.includes(word) || isTold, say(`“${word}” is back`));
   }
   return { person: people[0], words, untouched, say };
@@ -185,11 +183,11 @@ test("words typed in a row or a column while it is deleted stay in the table", (
   for (const action of [deleteRow, deleteColumn]) {
     for (const position of [0, 1, 2].flatMap((row) => [0, 1].map((column) => ({ row, column })))) {
       const bo = new Person(3, start, "grid");
-      const ann = new Person(2, start, "grid", () => [bo.state.selection.main.head]);
+      const ann = new Person(2, start, "grid");
       for (const person of [ann, bo]) person.enter(position, "to");
       ann.do(tableCommand(action));
       bo.do(type("word"));
-      ann.hear(bo);
+      settle(ann, bo);
       assert.match(cellsOf(ann.grid).join(), /word/);
     }
   }

@@ -3,9 +3,7 @@ import { type ChangeSpec, EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { threadAnchors } from "../../../src/editor/threads/anchors.ts";
 import { Edit, type FollowedRange } from "../../../src/editor/threads/follow.ts";
-import { moveLines } from "../../../src/editor/threads/move-line.ts";
 
 /** Applies edits in turn to a text whose passage is in brackets, and marks the passage again. */
 function after(marked: string, ...edits: ChangeSpec[]): string {
@@ -37,12 +35,6 @@ test("typing over a passage, also with an input method, keeps it", () => {
   );
 });
 
-test("a passage that is cut and pasted is followed, but a short one is not mistaken for a paste", () => {
-  const moved = after("[A whole sentence.]\nEnd\n", { from: 0, to: 18 }, { from: 4, insert: "A whole sentence.\n" });
-  assert.equal(moved, "End\n[A whole sentence.]\n");
-  assert.equal(after("[it]\nEnd\n", { from: 0, to: 3 }, { from: 4, insert: "it" }), "[]End\nit");
-});
-
 test("a paste over everything keeps a passage that is still there, and highlights nothing else", () => {
   assert.equal(after("one\n[two]\nsix", { from: 0, to: 11, insert: "zero\none\ntwo" }), "zero\none\n[two]");
   assert.equal(after("one\n[two]\nsix", { from: 0, to: 11, insert: "all\nnew" }), "[]all\nnew");
@@ -54,23 +46,4 @@ test("a word that occurs twice in a moved line keeps its place in it", () => {
     { from: 13, insert: "\nso or so" },
   ];
   assert.equal(after("so or [so]\nnext", swap), "next\nso or [so]");
-});
-
-test("moving a line leaves the characters of a neighbour with threads alone", () => {
-  for (const [down, from, expected] of [
-    [false, 0, "two\none\nsix"],
-    [true, 8, "one\nsix\ntwo"],
-  ] as const) {
-    const extensions = threadAnchors.of(() => [{ thread: "t", from, to: from + 3 }]);
-    const state = EditorState.create({ doc: "one\ntwo\nsix", selection: { anchor: 5 }, extensions });
-    const moved = moveLines(down)({
-      state,
-      dispatch: (tr) => {
-        assert.equal(tr.newDoc.toString(), expected);
-        assert.equal(tr.changes.touchesRange(from + 1, from + 2), false);
-        assert.equal(tr.newSelection.main.head, expected.indexOf("wo"));
-      },
-    });
-    assert.ok(moved);
-  }
 });

@@ -5,6 +5,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as Y from "yjs";
 
+import { Moves } from "../../../src/sync/moves/moves.ts";
+import { TextUndo } from "../../../src/sync/undo/text-undo.ts";
 import { SelectionHistory, sharedUndo } from "../../../src/sync/undo/undo.ts";
 
 interface Selected {
@@ -13,11 +15,11 @@ interface Selected {
 }
 
 /** Returns a shared text that is edited as the binding would edit it. */
-function typing(): { text: Y.Text; undo: Y.UndoManager; selected: Selected[]; selections: SelectionHistory; type: (at: Selected, text: string) => void } {
+function typing(): { text: Y.Text; undo: TextUndo; selected: Selected[]; selections: SelectionHistory; type: (at: Selected, text: string) => void } {
   const doc = new Y.Doc();
   const text = doc.getText("content");
   text.insert(0, "one two three");
-  const undo = new Y.UndoManager(text, { trackedOrigins: new Set(["hand"]) });
+  const undo = new TextUndo(new Moves(text), { trackedOrigins: new Set(["hand"]) });
   const selected: Selected[] = [];
   const selections = new SelectionHistory(text, undo, (now) => selected.push(now));
   const type = (at: Selected, content: string) => {

@@ -3,6 +3,7 @@ import type TurndownService from "turndown";
 
 import { fencedCode, inlineCode } from "../../../markdown/formatting/fence.ts";
 import { textWithScripts } from "./scripts.ts";
+import { styleOf } from "./styles.ts";
 
 const LANGUAGE = /(?:\blanguage-|\blang-|\bhighlight-source-|\bbrush:\s*)([\w+#-]+)/;
 /** Slack ends lines with a paragraph-break element. */
@@ -21,6 +22,18 @@ export const codeRules: TurndownService.Plugin = (service) => {
     },
   });
 };
+
+/** Confluence copies a block of code as a `code` element whose style keeps its lines, with the lines' numbers inside. */
+export function wrapPreformatted(body: Element): void {
+  for (const code of Array.from(body.querySelectorAll("code"))) {
+    const keepsLines = /^(pre|break-spaces)/.test(styleOf(code).get("white-space") ?? "") || /^(preserve|break-spaces)/.test(styleOf(code).get("white-space-collapse") ?? "");
+    if (!keepsLines || code.closest("pre") || !textWithLineBreaks(code).trim().includes("\n")) continue;
+    for (const number of Array.from(code.querySelectorAll(".linenumber"))) number.remove();
+    const block = code.ownerDocument.createElement("pre");
+    code.before(block);
+    block.appendChild(code);
+  }
+}
 
 /** Returns the language named by a class on one of the elements. */
 function languageOf(elements: readonly (Element | null | undefined)[]): string {

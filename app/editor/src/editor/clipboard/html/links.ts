@@ -9,7 +9,7 @@ import { markdownLink } from "../../../markdown/formatting/link.ts";
 const LINK_URL = /^(https?:\/\/|mailto:)/;
 /** Anchors of terms and footnotes, which each document numbers itself. */
 const LOCAL_ANCHOR = /^\/.*#[nt]-\d+$/;
-const PICTURE_URL = /^(https?:|\/|data:image\/(png|jpeg|gif|webp);base64,)/;
+const PICTURE_URL = /^(https?:|blob:|\/|data:image\/(png|jpeg|gif|webp);base64,)/;
 
 export const linkRules: TurndownService.Plugin = (service) => {
   service.addRule("link", {

@@ -18,7 +18,7 @@ import { lineEdgeKeys } from "../../preview/inline/line-edge.ts";
 import { formattedSuggestions } from "../../suggestions/formatted.ts";
 import { tableEditing } from "../../table/editing.ts";
 import { reconcileTables } from "../../table/together/reconcile.ts";
-import { moveLineKeys } from "../../threads/move-line.ts";
+import { moveLineKeys } from "../../moves/move-lines.ts";
 import { startModelButtons } from "../../architecture/start-model/button.ts";
 import { brokenLinks } from "../../links/broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
@@ -34,6 +34,8 @@ import { pictureReplacing } from "../../pictures/replace-picture.ts";
 import { pictureSelecting } from "../../pictures/select-picture.ts";
 import { selectionBar } from "../../menus/selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "../../authorship/who-wrote.ts";
+
+export { showDoubt } from "../../moves/notice.ts";
 
 /** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, "Start a model from this", marks in drawn blocks and printing. A template has no `source`. */
 export function plugins(source: (AuthorshipSource & { shared: SharedText; emit?: Emit }) | null): Extension {

@@ -1,19 +1,19 @@
 /** Actions on the table at the caret. Each action writes only what it must, and never realigns other cells. */
-import { Annotation, type ChangeSet, type ChangeSpec, type EditorState, type StateCommand } from "@codemirror/state";
+import type { ChangeSet, ChangeSpec, EditorState, StateCommand } from "@codemirror/state";
 
-import { colleagueCarets } from "../../../sync/presence/carets.ts";
+import { repairs } from "../../../sync/undo/undo-steps.ts";
+import { intent } from "../../moves/binding.ts";
 import { caretCell, enterCell } from "../caret.ts";
 import { type CellPosition, Grid, selectedGrid } from "../../../markdown/table/grid.ts";
 
 export interface TableChange {
+  /** An edit of its own before `changes`, so that a move only has to report text that has moved. */
+  frames?: ChangeSet;
   changes: ChangeSpec;
   /** The caret's new cell, or null if the table is gone. */
   position: CellPosition | null;
-  isMove?: true;
+  intent?: "move" | "cells";
 }
-
-/** Marks the transaction that moves a row or a column. */
-export const movesCells = Annotation.define<boolean>();
 
 /** Returns null where the action does not apply. */
 export type TableAction = (grid: Grid, position: CellPosition, state: EditorState) => TableChange | null;
@@ -21,13 +21,21 @@ export type TableAction = (grid: Grid, position: CellPosition, state: EditorStat
 /** Makes a command that applies an action to the table at the caret. The caret goes to the end of its new cell, or selects all of it. */
 export function tableCommand(action: TableAction, where: "to" | "all" = "to", { scrolls = true } = {}): StateCommand {
   return ({ state, dispatch }) => {
-    const grid = state.readOnly ? null : selectedGrid(state);
+    let grid = state.readOnly ? null : selectedGrid(state);
     if (!grid) return false;
     const change = action(grid, caretCell(state, grid), state);
     if (!change) return true;
+    const framing =
+      change.frames?.empty === false
+        ? state.update({ changes: change.frames, annotations: intent.of("frame"), userEvent: "input.table" })
+        : null;
+    if (framing) {
+      dispatch(framing);
+      [state, grid] = [framing.state, gridAfter(grid, framing.changes)];
+    }
     const changes = state.changes(change.changes);
     const caret = change.position ? enterCell(state, gridAfter(grid, changes), change.position, where) : {};
-    const annotations = movesCells.of(change.isMove ?? false);
+    const annotations = [intent.of(change.intent ?? null), ...(framing ? [repairs.of(true)] : [])];
     dispatch(state.update({ changes, annotations, scrollIntoView: scrolls, userEvent: "input.table" }, { ...caret, sequential: true }));
     return true;
   };
@@ -38,7 +46,3 @@ export function gridAfter(grid: Grid, changes: ChangeSet): Grid {
 }
 
 export const deleteTable: TableAction = ({ from, to }) => ({ changes: { from, to }, position: null });
-
-export function otherCarets(state: EditorState): number[] {
-  return state.facet(colleagueCarets).flatMap((read) => read());
-}

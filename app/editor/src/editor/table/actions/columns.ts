@@ -24,11 +24,14 @@ interface Reach {
   closes: number;
 }
 
-/** Edits columns row by row. `before` is a row as it was, and `row` is the same row in `framed`, where it has the pipes that it needs. */
-export function editRows(grid: Grid, reach: Reach, edit: (row: Row, number: number, framed: Grid, before: Row) => ChangeSpec): ChangeSet {
-  const rows = rowNumbers(grid)
+export function rowsInReach(grid: Grid, { has }: Reach): { row: Row; number: number }[] {
+  return rowNumbers(grid)
     .map((number) => ({ number, row: grid.row(number) }))
-    .filter(({ row }) => row.cells.length >= reach.has);
+    .filter(({ row }) => row.cells.length >= has);
+}
+
+/** Returns the edit that gives the rows the pipes and cells that they need. */
+export function frameRows(grid: Grid, reach: Reach): ChangeSet {
   const frame = ({ row, number }: { row: Row; number: number }): ChangeSpec => {
     const [opens, closes] = [reach.opens && !row.isOpened, row.cells.length <= reach.closes];
     if (number === RULE) return frameRule(grid, opens, closes && !row.isClosed);
@@ -37,9 +40,14 @@ export function editRows(grid: Grid, reach: Reach, edit: (row: Row, number: numb
       closes ? extendRow(row, Math.max(reach.needs ?? 0, row.cells.length) - 1).change : [],
     ];
   };
-  const frames = ChangeSet.of(rows.map(frame), grid.doc.length);
+  return ChangeSet.of(rowsInReach(grid, reach).map(frame), grid.doc.length);
+}
+
+/** Edits columns row by row. `row` is a row of `framed`, where it has the pipes that it needs. */
+export function editRows(grid: Grid, reach: Reach, edit: (row: Row, number: number, framed: Grid) => ChangeSpec): ChangeSet {
+  const frames = frameRows(grid, reach);
   const framed = gridAfter(grid, frames);
-  const edits = rows.map(({ number, row }) => edit(framed.row(number), number, framed, row));
+  const edits = rowsInReach(grid, reach).map(({ number }) => edit(framed.row(number), number, framed));
   return frames.compose(ChangeSet.of(edits, frames.newLength));
 }
 

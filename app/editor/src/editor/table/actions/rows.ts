@@ -1,9 +1,8 @@
 /** Inserting and deleting rows. A row comes and goes with the line break after it, out of the way of a column that a colleague adds at that moment. */
-import type { ChangeSpec, EditorState } from "@codemirror/state";
+import type { ChangeSpec } from "@codemirror/state";
 
-import { deleteTable, otherCarets, type TableAction } from "./actions.ts";
+import { deleteTable, type TableAction } from "./actions.ts";
 import { extendRow } from "../caret.ts";
-import type { TextRange } from "../../../markdown/table/cells.ts";
 import { type Grid, RULE } from "../../../markdown/table/grid.ts";
 import { emptyRow, RULE_CELL } from "./new-table.ts";
 
@@ -29,17 +28,9 @@ export const deleteRow: TableAction = (grid, position, state) => {
   const changes =
     last + 1 === grid.height
       ? { from: grid.line(first).from - 1, to: grid.to }
-      : [rowsBetween(state, grid, first, last + 1), first === 0 ? promoteRow(grid, last + 1) : []];
+      : [{ from: grid.line(first).from, to: grid.line(last + 1).from }, first === 0 ? promoteRow(grid, last + 1) : []];
   return { changes, position: { row: Math.min(first, left - 1), column: Math.min(position.column, grid.width - 1) } };
 };
-
-/** Returns what goes with the rows from `first` up to `next`. If a colleague is typing there, the first pipe stays, so that their words stay in a cell. */
-function rowsBetween(state: EditorState, grid: Grid, first: number, next: number): TextRange {
-  const [top, below] = [grid.row(first), grid.row(next)];
-  const isOccupied = otherCarets(state).some((at) => top.from <= at && at < below.from);
-  const pipe = isOccupied && top.isOpened && below.isOpened ? 1 : 0;
-  return { from: top.from + pipe, to: below.from + pipe };
-}
 
 /** Gives a row the cells and the delimiter row that a header needs. */
 function promoteRow(grid: Grid, number: number): ChangeSpec {

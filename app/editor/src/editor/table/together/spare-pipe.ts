@@ -7,7 +7,7 @@ import { type EditedCells, placeAt } from "./edited-cells.ts";
 
 /** Returns where the outer pipes are that the user's typing gave to headers, before a colleague's transaction. */
 export function typedOuterPipes({ startState, changes }: Transaction, edited: EditedCells): number[] {
-  const pipes = edited.cells.flatMap(({ at }) => {
+  const pipes = edited.cells.flatMap((at) => {
     const { text, from: start, to: end } = startState.doc.lineAt(at);
     const place = text.includes("|") && changes.touchesRange(start, end) ? placeAt(startState, at) : null;
     if (place?.row !== 0) return [];
@@ -15,6 +15,18 @@ export function typedOuterPipes({ startState, changes }: Transaction, edited: Ed
     return [isOpened ? [from] : [], isClosed ? [cells.at(-1)!.outer.to] : []].flat();
   });
   return [...new Set(pipes)].filter((from) => edited.owns({ from, to: from + 1 }));
+}
+
+/** Returns where the outer pipes are that a key of the user's has just given to rows. */
+export function addedOuterPipes({ changes, newDoc, startState }: Transaction): number[] {
+  const pipes: number[] = [];
+  changes.iterChanges((before, _to, from, _end, inserted) => {
+    if (inserted.lines > 1 || !inserted.toString().includes("|") || !placeAt(startState, before)) return;
+    const line = newDoc.lineAt(from);
+    const ends = [line.from + prefixOf(line.text).length, line.from + line.text.trimEnd().length - 1];
+    pipes.push(...ends.filter((at) => from <= at && at < from + inserted.length && newDoc.sliceString(at, at + 1) === "|"));
+  });
+  return pipes;
 }
 
 /** Whether taking back the pipe at a position mends its header. */

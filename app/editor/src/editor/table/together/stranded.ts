@@ -1,47 +1,50 @@
-/**
- * Returns the user's caret, latest letters and deletions to their cell, when a colleague's change has taken the cell away from them. Only the letters' writer
- * does this, so no letter is written twice.
- */
-import type { ChangeSpec, Transaction, TransactionSpec } from "@codemirror/state";
+/** Keeps the user's latest letters in a cell when a colleague adds or deletes rows and columns at that moment. Only their writer does this. */
+import type { ChangeSpec, Transaction } from "@codemirror/state";
 
-import { difference } from "../../../sync/positions/difference.ts";
-import { clamp, type TextRange } from "../../../markdown/table/cells.ts";
+import type { TextRange } from "../../../markdown/table/cells.ts";
 import { gridAt, RULE } from "../../../markdown/table/grid.ts";
-import { type Copy, copiesOf, fixCopy } from "./copies.ts";
-import { type EditedCell, type EditedCells, type Place, placeAt } from "./edited-cells.ts";
-import { isRemoved, isTaken, type Remnant, remnantsOf } from "./remnants.ts";
-import { doubtsAbout, type Fate, mayDeleteAgain, type Versions } from "./revived.ts";
+import type { Doubt } from "../../../sync/moves/doubts.ts";
+import { EMPTY_CELL } from "../actions/new-table.ts";
+import { type EditedCells, type Place, placeAt } from "./edited-cells.ts";
 
-interface Rescue {
+/** What to do after a colleague's transaction. */
+export interface Rescue {
   changes: ChangeSpec;
-  /** Where the cell begins, before these changes. */
-  start: number;
-  length: number;
-  /** The colleague's copy of the cell, if these changes give it the user's text. */
-  fixed?: Copy;
+  /** Where the caret goes if it was in the cell: an offset before these changes, and how far behind that. */
+  caret?: (head: number) => [at: number, further: number];
+  /** Whether the changes only add signs around the letters. */
+  isFiller?: true;
+  doubt?: Doubt;
 }
 
-/** Returns what to do after a colleague's transaction. `edited` must still have the positions before the transaction. */
-export function rescueStranded(tr: Transaction, edited: EditedCells, onDoubt: (versions: Versions) => void): TransactionSpec | null {
-  const { anchor, head } = tr.startState.selection.main;
-  const rescues = new Map<number, Rescue & { outer: TextRange }>();
-  const fates: Fate[] = [];
-  for (const edit of [...edited.cells.toReversed(), undefined]) {
-    const at = edit?.at ?? head;
+/** A part of a cell that the colleague's change has left, and where the part was before. */
+interface Remnant extends TextRange {
+  before: TextRange;
+}
+
+export function remnantsOf({ changes }: Transaction, outer: TextRange): Remnant[] {
+  const remnants: Remnant[] = [];
+  changes.iterGaps((start, now, length) => {
+    const before = { from: Math.max(start, outer.from), to: Math.min(start + length, outer.to) };
+    if (before.from < before.to) remnants.push({ from: before.from + now - start, to: before.to + now - start, before });
+  });
+  return remnants;
+}
+
+/** `edited` must still have the positions before the transaction. */
+export function rescueStranded(tr: Transaction, edited: EditedCells): Rescue[] {
+  const { head } = tr.startState.selection.main;
+  const rescues = new Map<number, Rescue>();
+  for (const at of edited.cells.toReversed()) {
     const line = tr.startState.doc.lineAt(at);
     const place = tr.changes.touchesRange(line.from, line.to) && placeAt(tr.startState, at);
-    if (!place) continue;
-    const rescue = rescues.get(place.cell.outer.from) ?? rejoin(tr, place, edited) ?? followCopy(tr, place, edited, edit);
-    if (edit) fates.push({ place, edit, isTaken: isTaken(tr, place, edited), fixed: rescue?.fixed });
-    if (rescue) rescues.set(place.cell.outer.from, { ...rescue, outer: place.cell.outer });
+    if (!place || rescues.has(-line.number)) continue;
+    const ownRow = keepRow(tr, place, edited);
+    const rescue = ownRow ?? rejoin(tr, place, edited) ?? leftOfCell(tr, place, edited);
+    const { from, to } = place.cell.outer;
+    if (rescue) rescues.set(ownRow ? -line.number : from, from <= head && head <= to ? rescue : { ...rescue, caret: undefined });
   }
-  for (const versions of doubtsAbout(tr, fates)) onDoubt(versions);
-  if (rescues.size === 0) return null;
-  const changes = tr.state.changes([...rescues.values()].map((rescue) => rescue.changes));
-  const own = [...rescues.values()].find(({ outer }) => head === clamp(head, outer));
-  if (!own) return { changes };
-  const moved = (at: number): number => changes.mapPos(own.start, -1) + clamp(at - own.outer.from, { from: 0, to: own.length });
-  return { changes, selection: { anchor: moved(anchor), head: moved(head) } };
+  return [...rescues.values()];
 }
 
 /** A new column or row has landed between a cell and the letters that were typed at its very edge, where it has no padding. */
@@ -61,57 +64,49 @@ function rejoin(tr: Transaction, { grid, line, cell }: Place, edited: EditedCell
   if (stray.from >= stray.to || stray.from < before.from || stray.to > before.to || !edited.owns(stray)) return null;
   const letters = grid.text(stray);
   const [from, at] = isAtEnd ? [second.from, first.to] : [first.to - letters.length, second.from];
-  const changes = [
-    { from, to: from + letters.length },
-    { from: at, insert: letters },
-  ];
-  return { changes, start: isAtEnd ? at - (stray.from - outer.from) : at, length: outer.to - outer.from };
+  const start = isAtEnd ? at - (stray.from - outer.from) : at;
+  return {
+    changes: [
+      { from, to: from + letters.length },
+      { from: at, insert: letters },
+    ],
+    caret: (head) => [start, head - outer.from],
+  };
 }
 
-/** The cell was written anew elsewhere, with a text that it has had. */
-function followCopy(tr: Transaction, place: Place, edited: EditedCells, edit: EditedCell | undefined): Rescue | null {
-  const { grid, cell } = place;
-  const { outer } = cell;
-  const [text, own, remnants] = [grid.text(outer), grid.text(cell), remnantsOf(tr, outer)];
-  if (!isRemoved(tr, place, edited, remnants) || !remnants.every(({ before }) => edited.owns(before))) return null;
-  const known = [...(edit?.versions ?? []), own];
-  const [copy] = copiesOf(tr, place, known);
-  const copied = copy ? tr.newDoc.sliceString(copy.cell.outer.from, copy.cell.outer.to) : "";
-  const left = remnants.map(({ before }) => grid.text(before)).join("");
-  const letters = (some: string): number => some.replace(/\s/g, "").length;
-  // A shorter text is a new cell beside a deleted one, whose words must not come back.
-  if (!copy || !known.includes(copy.text) || letters(copied) < letters(text) - letters(left)) return insideRow(tr, place, remnants);
-  if (text === "" && copy.isAmbiguous()) return null;
-  const start = copy.cell.outer.from;
-  if (left === "") {
-    const isSure = edit && (copy.text === own || mayDeleteAgain(copy, edit));
-    // A cell at the open end of a row gains a space with its pipe.
-    const changes = isSure && (copy.text === own ? [] : (fixCopy(copied, start, text) ?? fixCopy(copy.text, copy.cell.from, own)));
-    const caret = Math.max(start, copy.cell.from - (cell.from - outer.from));
-    return changes ? { changes, start: caret, length: text.length, fixed: copy } : { changes: [], start: caret, length: copied.length };
-  }
-  const unseen = remnants.map(({ before }) => ({ from: before.from - outer.from, to: before.to - outer.from }));
-  const { from, to, insert } = difference(copied, text);
-  const written = fixCopy(copied, start, text, unseen) ?? { from: start + from, to: start + to, insert };
-  const changes = [remnants.map(({ from, to }) => ({ from, to })), carryPipe(tr, place, edited, start), written];
-  return { changes, start, length: text.length, fixed: copy };
-}
-
-/** The pipe that an edit gave to the open start of a row belongs to the first cell, and would otherwise shift the others. */
-function carryPipe(tr: Transaction, { line, column }: Place, edited: EditedCells, start: number): ChangeSpec {
-  const pipe = { from: line.from, to: line.from + 1 };
-  const [left] = column === 0 && line.isOpened && edited.owns(pipe) ? remnantsOf(tr, pipe) : [];
-  if (!left) return [];
-  return [{ from: left.from, to: left.to }, tr.newDoc.sliceString(start - 1, start) === "|" ? [] : { from: start, insert: "|" }];
-}
-
-/** Letters whose cell is gone must not stay outside the header's outer pipes, where they would break the table. */
-function insideRow({ newDoc, state }: Transaction, { grid, row, line, cell }: Place, remnants: Remnant[]): Rescue | null {
+/** The row is deleted except for the user's letters. They keep a row of their own, each under its heading. */
+function keepRow(tr: Transaction, { grid, row, line }: Place, edited: EditedCells): Rescue | null {
+  const remnants = remnantsOf(tr, line);
   const [first, last] = [remnants[0], remnants.at(-1)];
-  if (row !== 0 || !first || !last || gridAt(state, first.from)) return null;
-  const isBefore = cell.outer.from === line.from && newDoc.sliceString(last.to, last.to + 1) === "|";
+  const columnOf = ({ before }: Remnant): number => line.cells.findIndex(({ outer }) => outer.from <= before.from && before.to <= outer.to);
+  const isLetters = (remnant: Remnant): boolean => edited.owns(remnant.before) && columnOf(remnant) >= 0;
+  if (row === 0 || !first || !last || !remnants.every(isLetters) || tr.newDoc.sliceString(first.from, last.to).includes("\n")) return null;
+  const around = tr.newDoc.lineAt(first.from);
+  const [isAtStart, isAtEnd] = [first.from === around.from, last.to === around.to];
+  if (!isAtStart && !isAtEnd) return null;
+  const pipes = (count: number): string => (count > 0 ? ` |${EMPTY_CELL.repeat(count - 1)} ` : "");
+  const changes = [
+    { from: first.from, insert: `${isAtStart ? "" : "\n"}${grid.margin}|${EMPTY_CELL.repeat(columnOf(first))} ` },
+    remnants.slice(1).map((remnant, at) => ({ from: remnant.from, insert: pipes(columnOf(remnant) - columnOf(remnants[at]!)) })),
+    { from: last.to, insert: ` |${EMPTY_CELL.repeat(Math.max(0, grid.width - 1 - columnOf(last)))}${isAtEnd ? "" : "\n"}` },
+  ];
+  return { changes, isFiller: true };
+}
+
+/** The cell is deleted except for the user's letters, which now stand in another cell. They must not stay outside the header's outer pipes. */
+function leftOfCell(tr: Transaction, { grid, row, line, cell }: Place, edited: EditedCells): Rescue | null {
+  const { newDoc, state } = tr;
+  const remnants = remnantsOf(tr, cell.outer);
+  const [first, last] = [remnants[0], remnants.at(-1)];
+  const isGone = (at: number): boolean => remnantsOf(tr, { from: at, to: at + 1 }).length === 0;
+  if (!first || !last || !(isGone(cell.outer.from - 1) || isGone(cell.outer.to)) || !remnants.every(({ before }) => edited.owns(before)))
+    return null;
+  const insert = remnants.map(({ before }) => grid.text(before)).join("");
+  const doubt: Doubt = { did: "wrote", own: insert, theirs: newDoc.lineAt(first.from).text };
+  const isBefore =
+    newDoc.sliceString(last.to, last.to + 1) === "|" && (cell.outer.from === line.from || first.from === newDoc.lineAt(first.from).from);
   const isAfter = last.to === newDoc.lineAt(last.to).to && newDoc.sliceString(first.from - 1, first.from) === "|";
-  if (!isBefore && !isAfter) return null;
-  const [at, insert] = [isBefore ? last.to + 1 : first.from - 1, remnants.map(({ before }) => grid.text(before)).join("")];
-  return { changes: [remnants.map(({ from, to }) => ({ from, to })), { from: at, insert }], start: at, length: insert.length };
+  if (row !== 0 || gridAt(state, first.from) || (!isBefore && !isAfter)) return { changes: [], doubt };
+  const at = isBefore ? last.to + 1 : first.from - 1;
+  return { changes: [remnants.map(({ from, to }) => ({ from, to })), { from: at, insert }], caret: () => [at, insert.length], doubt };
 }

@@ -9,13 +9,14 @@ import * as Y from "yjs";
 
 import type { SharedText } from "../../../sync/shared-text.ts";
 import type { TextRange } from "../../../markdown/table/cells.ts";
+import { surplusMarkers } from "./crossed-markers.ts";
 
 const CROWDED_BOX = /^([\s>]*(?:(?:[-+*]|\d+[.)])\s+)+\[)([ xX]{2,9})\](?!\S)/;
 
 /** Undo does not track this origin, because it would bring the second letter back. */
 const ORIGIN = "crossed ticks";
 
-type Shared = Pick<SharedText, "text" | "undo" | "watchUnconfirmed">;
+type Shared = Pick<SharedText, "text" | "watchUnconfirmed"> & { undo: Y.UndoManager };
 
 /** Returns the boxes with several letters that a transaction has written in. */
 function crowdedBoxes({ changes, newDoc }: Transaction): TextRange[] {
@@ -61,8 +62,8 @@ export function deleteLetters(text: Y.Text, letters: Y.RelativePosition[]): void
 export function fixCrossedTicks(shared: SharedText): Extension {
   return EditorView.updateListener.of(({ transactions, state }) => {
     const tr = transactions.at(-1);
-    if (!tr?.docChanged || !tr.annotation(ySyncAnnotation) || shared.mode !== "writing" || state.readOnly) return;
-    const letters = surplusLetters(shared, tr);
+    if (!tr?.docChanged || shared.mode !== "writing" || state.readOnly) return;
+    const letters = [...(tr.annotation(ySyncAnnotation) ? surplusLetters(shared, tr) : []), ...surplusMarkers(shared.text, tr)];
     // While Yjs is reporting a change, the view would lag behind another one.
     if (letters.length > 0) queueMicrotask(() => deleteLetters(shared.text, letters));
   });

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { EditorState } from "@codemirror/state";
 import * as Y from "yjs";
 
+import { surplusMarkers } from "../../../../src/editor/typing/lists/crossed-markers.ts";
 import { deleteLetters, surplusLetters } from "../../../../src/editor/typing/lists/crossed-ticks.ts";
 import { random } from "../../../support/random.ts";
 
@@ -29,7 +30,7 @@ class Ticker {
       before = tr.newDoc.toString();
       this.writes += Number(local);
       const shared = { text: this.text, undo: this.undo, watchUnconfirmed: () => () => false };
-      if (origin !== null) deleteLetters(this.text, surplusLetters(shared, tr));
+      if (origin !== null) deleteLetters(this.text, [...surplusLetters(shared, tr), ...surplusMarkers(this.text, tr)]);
     });
   }
 
@@ -99,5 +100,38 @@ test("a colleague may type in the box in Source", () => {
     bo.hear(ann);
     bo.text.insert(at, " ");
     assert.equal(settled([ann, bo]), at === 3 ? "- [ x] Ship" : "- [x ] Ship");
+  }
+});
+
+test("two markers that are typed before one line at the same moment leave one, and a second one on purpose stays", () => {
+  const type = ({ text }: Ticker, at: number, marker: string): void => {
+    for (const [nth, sign] of [...marker].entries()) text.insert(at + nth, sign);
+  };
+  for (const [first, second, expected] of [
+    ["## ", "## ", "## "],
+    ["## ", "### ", "## "],
+    ["- ", "- ", "- "],
+    ["1. ", "1. ", "1. "],
+  ] as const) {
+    const [ann, bo, cy] = [2, 3, 4].map((client) => new Ticker(client, "a\n\nRisks")) as [Ticker, Ticker, Ticker];
+    type(ann, 3, first);
+    type(bo, 3, second);
+    for (const [one, other] of [
+      [cy, ann],
+      [cy, bo],
+      [ann, bo],
+      [bo, ann],
+      [cy, bo],
+    ] as const)
+      one.hear(other);
+    assert.deepEqual([String(ann.text), String(cy.text), cy.writes], [`a\n\n${expected}Risks`, `a\n\n${expected}Risks`, 0]);
+  }
+  for (const at of [0, 2]) {
+    const [ann, bo] = [new Ticker(2, "Risks"), new Ticker(3, "Risks")];
+    type(ann, 0, "- ");
+    bo.hear(ann);
+    type(bo, at, "- ");
+    ann.hear(bo);
+    assert.equal(String(ann.text), "- - Risks");
   }
 });

@@ -1,0 +1,61 @@
+/** Carries the memory of the user's edits over a reload. It holds ids and hashes, and no text. */
+import { fromBase64, toBase64 } from "lib0/buffer";
+
+import { type Char, charOf, idOf } from "./chars.ts";
+import type { Moves } from "./moves.ts";
+import type { Trace } from "./traces.ts";
+
+/** The newest entries of each kind. */
+const MAX_ENTRIES = 1_000;
+
+type Id = [client: number, clock: number];
+
+interface Saved {
+  clients: number[];
+  anchors: [Id, length: number, anchor: [Id, -1 | 1] | null][];
+  deletions: [Id, length: number, isDeleted: boolean][];
+  traces: (Omit<Trace, "run" | "left" | "right"> & { run: [Id, number]; left: Id[]; right: Id[] })[];
+  reports: string[];
+}
+
+const write = (char: Char): Id => [idOf(char).client, idOf(char).clock];
+const read = ([client, clock]: Id): Char => charOf({ client, clock });
+
+/** `reports` are those that the server may not have. */
+export function saveMoves({ own, traces }: Moves, reports: readonly Uint8Array[]): string {
+  const saved: Saved = {
+    clients: [...own.clients].slice(-MAX_ENTRIES),
+    anchors: own.anchors.entries
+      .slice(-MAX_ENTRIES)
+      .map(({ first, length, value }) => [write(first), length, value && [write(value.char), value.side]]),
+    deletions: own.deletions.entries.slice(-MAX_ENTRIES).map(({ first, length, value }) => [write(first), length, value]),
+    traces: traces.all.map((trace) => ({
+      ...trace,
+      run: [write(trace.run[0]), trace.run[1]],
+      left: trace.left.map(write),
+      right: trace.right.map(write),
+    })),
+    reports: reports.map((report) => toBase64(report)),
+  };
+  return JSON.stringify(saved);
+}
+
+/** Returns the reports, and gives the rest to `moves`. Throws if another release has saved something else. */
+export function loadMoves(moves: Moves | null, json: string): Uint8Array[] {
+  const saved = JSON.parse(json) as Saved;
+  if (moves) remember(moves, saved);
+  return saved.reports.map(fromBase64);
+}
+
+function remember({ own, traces }: Moves, saved: Saved): void {
+  for (const client of saved.clients) own.clients.add(client);
+  for (const [first, length, anchor] of saved.anchors)
+    own.anchors.set(read(first), length, anchor && { char: read(anchor[0]), side: anchor[1] });
+  for (const [first, length, isDeleted] of saved.deletions) own.deletions.set(read(first), length, isDeleted);
+  traces.all = saved.traces.map((trace) => ({
+    ...trace,
+    run: [read(trace.run[0]), trace.run[1]],
+    left: trace.left.map(read),
+    right: trace.right.map(read),
+  }));
+}

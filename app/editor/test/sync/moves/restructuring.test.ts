@@ -1,0 +1,27 @@
+// Three people restructure one text at random. `end2end/tests/restructuring.spec.ts` plays the same game on a real server, with comments.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { relay, Replica } from "../../support/replica.ts";
+import { FIRST_TEXT, restructure } from "../../support/restructuring.ts";
+
+const FIRST_SEED = Number(process.env["SEED"] ?? 1);
+const RUNS = Number(process.env["SESSIONS"] ?? 100);
+
+for (const isRough of [false, true]) {
+  test(`every word stands once and beside its neighbours, ${isRough ? "with offline spells and reloads" : "on lagging sockets"}`, async (context) => {
+    let [crossings, notices] = [0, 0];
+    const failed: string[] = [];
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+      const connect = relay(FIRST_TEXT);
+      const people = [2, 3, 4].map((client) => new Replica(client, connect));
+      const outcome = await restructure(people, seed, { isRough, ...(RUNS === 1 && { log: console.log }) });
+      if (outcome.faults.length > 0) failed.push(`SEED=${seed}: ${outcome.faults.join("; ")}`);
+      crossings += outcome.crossings;
+      notices += outcome.notices;
+    }
+    context.diagnostic(`${notices} notices for ${crossings} crossings, ${failed.length} failed`);
+    assert.equal(failed.length, 0, failed.join("\n"));
+    assert.ok(isRough || RUNS < 100 || notices * 20 < crossings, "too many notices");
+  });
+}
