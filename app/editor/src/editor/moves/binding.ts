@@ -1,11 +1,9 @@
 /** Tells the shared text which of the editor's edits are moves, and lets the selection follow a colleague's move. */
-import { Annotation, type Extension, type Transaction } from "@codemirror/state";
+import type { Extension, Transaction } from "@codemirror/state";
 import { ViewPlugin } from "@codemirror/view";
 
 import type { Intent, Moves } from "../../sync/moves/moves.ts";
-
-/** For an edit whose user event does not say what it is. */
-export const intent = Annotation.define<Intent | null>();
+import { intent } from "../basics/intent.ts";
 
 /** Call before the transactions change the shared text. */
 export function noteTransactions(moves: Moves, transactions: readonly Transaction[]): void {

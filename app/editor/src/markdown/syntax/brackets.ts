@@ -26,7 +26,8 @@ export function mayBeLink(words: string, after: string): boolean {
   if (label !== undefined) return !/[\\*]/.test(label) && after[label.length + 2] !== "(";
   if (after.startsWith("(")) return true;
   // The marker in `**[0**, 1]` has its partner outside.
-  return (words.match(/(?<!\\)(\*+|~~)/g)?.length ?? 0) % 2 === 0;
+  const markers = [...words.matchAll(/(?<!\\)(\*+|~~)/g)];
+  return markers.length % 2 === 0 && !/\s/.test(words[(markers.at(-1)?.index ?? 0) - 1] ?? "");
 }
 
 /** Returns the label that a text starts with, without its brackets. */

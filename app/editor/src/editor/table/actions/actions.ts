@@ -2,7 +2,7 @@
 import type { ChangeSet, ChangeSpec, EditorState, StateCommand } from "@codemirror/state";
 
 import { repairs } from "../../../sync/undo/undo-steps.ts";
-import { intent } from "../../moves/binding.ts";
+import { intent } from "../../basics/intent.ts";
 import { caretCell, enterCell } from "../caret.ts";
 import { type CellPosition, Grid, selectedGrid } from "../../../markdown/table/grid.ts";
 

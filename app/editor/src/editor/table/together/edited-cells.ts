@@ -3,7 +3,7 @@ import { type ChangeDesc, type EditorState, MapMode, type Transaction } from "@c
 
 import { type Cell, columnAt, type Row, type TextRange } from "../../../markdown/table/cells.ts";
 import { type CellPosition, type Grid, gridAt, RULE } from "../../../markdown/table/grid.ts";
-import { intent } from "../../moves/binding.ts";
+import { intent } from "../../basics/intent.ts";
 
 const MAX_RANGES = 200;
 

@@ -6,7 +6,7 @@ import { ySyncAnnotation } from "y-codemirror.next";
 import type { Moves } from "../../../sync/moves/moves.ts";
 import type { SharedText } from "../../../sync/shared-text.ts";
 import { repairs } from "../../../sync/undo/undo-steps.ts";
-import { intent } from "../../moves/binding.ts";
+import { intent } from "../../basics/intent.ts";
 import { EditedCells } from "./edited-cells.ts";
 import { fitNewRows } from "./new-rows.ts";
 import { addedOuterPipes, doubledPipes, isSparePipe, typedOuterPipes } from "./spare-pipe.ts";

@@ -61,25 +61,17 @@ function closeGap(state: EditorState, gap: Line): ChangeSpec[] {
   return isItem && !needsGap(closed, line) ? [changes] : [];
 }
 
-/** Whether the line below a position is a paragraph's last, where a lone marker is a word. */
-function endsParagraph(state: EditorState, at: number): boolean {
-  const line = state.doc.lineAt(at);
-  const block = blockOf(state, line);
-  return isParagraph(block) && block.to > line.to;
-}
-
 const keepItems = EditorState.transactionFilter.of((tr) => {
   const event = tr.annotation(Transaction.userEvent) ?? "";
   if (!tr.docChanged || !/^(input|delete|move)/.test(event) || tr.isUserEvent("input.type.compose") || !tr.startState.facet(isLive))
     return tr;
   const empty = new Map<number, Line>();
-  tr.changes.iterChangedRanges((_from, to, start, end) => {
+  tr.changes.iterChangedRanges((_from, _to, start, end) => {
     const line = tr.newDoc.lineAt(end);
     // A marker in literal text is about to be escaped.
     if (event.endsWith(".text") && start <= line.from) return;
-    if (EMPTY_ITEM.test(line.text)) empty.set(line.from, line);
-    const next = tr.newDoc.line(Math.min(line.number + 1, tr.newDoc.lines));
-    if (EMPTY_ITEM.test(next.text) && !endsParagraph(tr.startState, to)) empty.set(next.from, next);
+    for (const near of [line, tr.newDoc.line(Math.min(line.number + 1, tr.newDoc.lines))])
+      if (EMPTY_ITEM.test(near.text)) empty.set(near.from, near);
   });
   if (empty.size === 0 && tr.startState.field(addedGaps).length === 0) return tr;
   const { state } = tr;

@@ -27,9 +27,13 @@ function restingPlace(state: EditorState, head: number): number {
 /** The transaction filter for a caret that the user has moved. */
 export function restCaret(tr: Transaction): Transaction | readonly TransactionSpec[] {
   const { main, ranges } = tr.newSelection;
-  if (tr.docChanged || !tr.isUserEvent("select") || !main.empty || ranges.length > 1) return tr;
+  if (tr.docChanged || !tr.isUserEvent("select") || ranges.length > 1) return tr;
+  // A drag over hidden markers alone looks like a caret.
+  const isUnseen = (): boolean =>
+    tr.isUserEvent("select.pointer") && skip(inlineMarkers(tr.startState, main.from), main.from, true) >= main.to;
+  if (!main.empty && !isUnseen()) return tr;
   const at = restingPlace(tr.startState, main.head);
-  return at === main.head
+  return at === main.head && main.empty
     ? tr
     : [tr, { selection: EditorSelection.create([EditorSelection.cursor(at, main.assoc, undefined, main.goalColumn)]) }];
 }

@@ -8,7 +8,7 @@ import { isLive } from "../../basics/is-live.ts";
 import { blockOf, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 
 /** A line that may still become a list item, an underline or the second row of a table. */
-const UNDECIDED = /^[\s>]*(\d{1,9}[.)]?|[-+*]|[-=:][-=:|]+[-=:| ]*|[=:])?$/;
+const UNDECIDED = /^[\s>]*(\d{1,9}[.)]?|[-+*]|[-=:][-=:|]+[-=:| ]*|[=:]|\|[-:| ]*)?$/;
 const ITEM = /^[\s>]*([-+*]|\d{1,9}[.)]) /;
 const ROW = /^[\s>]*\|/;
 const BROKEN = /( {2}|<br\s*\/?>|^[\s>]+\[![a-z]+\])$/i;
@@ -42,7 +42,9 @@ function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): Cha
   const [upper, lower] = [blockOf(state, above), blockOf(state, below)];
   if (upper && isUnfinished(state, upper, above!.to)) return [];
   const wouldJoin = (block: SyntaxNode, own: Line, other: number): boolean =>
-    !isBlank(doc.line(other).text) && !ROW.test(own.text) && !(ITEM.test(unescaped(own.text)) && isInList(block));
+    !isBlank(doc.line(other).text) &&
+    !(ROW.test(own.text) && ROW.test(doc.line(other).text)) &&
+    !(ITEM.test(unescaped(own.text)) && isInList(block));
   const gaps: ChangeSpec[] = [];
   // The dash that begins an item has made a heading of the paragraph above.
   const isOpen = upper !== null && (upper.to > above!.to || isParagraph(upper));

@@ -19,7 +19,10 @@ const SESSIONS = Number(process.env["SESSIONS"] ?? 40);
 const SEED = Number(process.env["SEED"] ?? 1);
 const STEPS = 12;
 /** Seeds that once failed, each for a reason of its own. */
-const HARD_SEEDS = [273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543];
+const HARD_SEEDS = [
+  273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543, 12447, 13220, 13305, 13889,
+  14121, 14538, 14874,
+];
 
 /** Each block's source, with its kind and its text. */
 const BLOCKS: readonly (readonly [string, ...[string, string][]])[] = [

@@ -65,6 +65,10 @@ function inWords(state: EditorState, block: SyntaxNode, range: TextRange): Synta
   // Read draws the box of an empty task before its space is typed.
   if (block.name === "Paragraph" && block.prevSibling?.name === "ListMark" && EMPTY_TASK.test(text))
     found.push(single("TaskMarker", block));
+  // A lone marker on a paragraph's later line is a word to Markdown, but an empty item to the editor.
+  const lines = state.sliceDoc(words.from, Math.min(state.doc.lineAt(words.to).to, words.to + 1));
+  for (const { 0: line, index } of lines.matchAll(/\n[ >]*(?:[-+*]|\d{1,9}[.)])(?= +$)/gm))
+    found.push(single("ListMark", { from: words.from + index + line.length - 1, to: words.from + index + line.length }));
   const unparsed = [...emojiCodes(state, text, words.from), ...found.flatMap((outer) => closingTildes(state, outer))];
   return [...found, ...unparsed.filter(({ from }) => !found.some((outer) => isInVerbatim(from, outer)))];
 }

@@ -4,6 +4,7 @@ import { type EditorState, findClusterBreak } from "@codemirror/state";
 
 import { type TextRange, textBlockAt } from "../../../../markdown/elements/text-ranges.ts";
 import { isMention } from "../../../../markdown/references/names.ts";
+import { hardBreakOf } from "../../paragraphs/line-break.ts";
 import type { Edit } from "./replace.ts";
 import {
   afterItemMark,
@@ -103,7 +104,12 @@ function acrossLines(state: EditorState, edit: Edit, isTyped: boolean): Edit {
   // A triple click also selects the line break, which typing must not remove.
   const words = isTyped && !heading && !insert.includes("\n") ? wordsOfLine(state, edit) : null;
   // A typed marker replaces the item's own.
-  if (words !== null) return withinLine(state, { from: /^[-+*\d]$/.test(insert) ? first.from : words, to: first.to, insert }, isTyped);
+  if (words !== null)
+    return withinLine(
+      state,
+      { from: /^[-+*\d]$/.test(insert) ? first.from : words, to: hardBreakOf(state, first) ?? first.to, insert },
+      isTyped,
+    );
   const isOneLine = to === first.to + 1 && to < state.doc.length;
   if (isTyped && isOneLine && (heading || marks.length > 0)) return withinLine(state, { ...edit, to: first.to }, isTyped);
   const from = heading && !isTyped && edit.from === heading.to && replacesHeading(state, edit) ? heading.from : edit.from;

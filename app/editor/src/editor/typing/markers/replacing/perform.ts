@@ -75,10 +75,11 @@ function performGroup(tr: Transaction, edits: readonly Asked[]): Performed & { c
     done = { ...done, changes: done.changes.compose(step), carets: done.carets.map((at) => step.mapPos(at)), literal };
   };
   const current = (): EditorState => (done.changes.empty ? before : before.update({ changes: done.changes, filter: false }).state);
+  let touched = "";
   for (const { from, to, insert, input } of edits.toReversed()) {
-    // The next edit must not take the signs of the last for markers.
-    if (done.literal.length > 0 && /[*_~`[\]\\]/.test(insert))
-      add(escapesFor({ ...done, before, after: current(), meant: new Set(), loose: [] }));
+    // The next edit must not take the signs in or beside the last for markers.
+    if (/[*_~`[\]\\]/.test(touched)) add(escapesFor({ ...done, before, after: current(), meant: new Set(), loose: [] }));
+    touched = input === "markdown" ? "" : before.sliceDoc(Math.max(0, from - 1), from) + insert + before.sliceDoc(to, to + 1);
     const [state, edit] = [current(), { from: done.changes.mapPos(from), to: done.changes.mapPos(to), insert }];
     // Pending formats apply at the caret, and not to matches elsewhere.
     const pending = tr.isUserEvent("input.replace.all") ? null : done.pending;
