@@ -71,6 +71,12 @@ export class Person {
     for (const command of commands) command({ state: this.state, dispatch: (tr) => this.dispatch(tr) });
   }
 
+  /** Types as a browser does, which announces each key first. */
+  press(type: StateCommand): void {
+    this.#reconciler.beforeTyping(this);
+    this.do(type);
+  }
+
   enter(position: CellPosition, where: "from" | "to" | "all"): void {
     this.dispatch(this.state.update(enterCell(this.state, this.grid, position, where)));
   }

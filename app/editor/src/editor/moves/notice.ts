@@ -12,21 +12,22 @@ const WORDS: Readonly<Record<Doubt["did"], readonly [sentence: string, label: st
 
 const STYLE = `
 .notice.versions { max-inline-size: 34rem; box-shadow: var(--shadow-high); pointer-events: auto; }
-.versions > div { min-inline-size: 0; max-block-size: 40vh; overflow: auto; }
+.versions > div { min-inline-size: 0; max-block-size: min(16rem, 28vh); overflow: auto; }
 .versions dl { display: grid; grid-template-columns: auto 1fr; gap: var(--space-1) var(--space-3); margin: var(--space-2) 0 0; }
 .versions dt { font-weight: 600; }
-.versions dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere; }`;
+.versions dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere; }
+@media (width < 720px) { .versions dl { grid-template-columns: 1fr; } }`;
 
 /** The open notice of each kind, which takes further passages. */
 const lists = new Map<Doubt["did"], HTMLElement>();
 
 export function showDoubt({ did, own, theirs }: Doubt): void {
   const list = lists.get(did) ?? openNotice(did);
-  for (const [name, text] of [
-    [WORDS[did][1], own],
-    ["Their version", theirs],
-  ] as const)
-    list.append(createEl("dt", "", name), createEl("dd", "", text.trim() || "(empty)"));
+  const rows: [string, string][] = [[WORDS[did][1], own]];
+  // Two moves of one text differ only in their places.
+  if (theirs.trim() !== own.trim()) rows.push(["Their version", theirs]);
+  for (const [name, text] of rows)
+    list.append(createEl("dt", "", name), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)"));
 }
 
 function openNotice(did: Doubt["did"]): HTMLElement {

@@ -30,11 +30,15 @@ export class Caret {
     private readonly own: OwnText,
   ) {}
 
-  /** Call when the user edits or selects. Returns the caret's spot if the character there is deleted. */
-  release(): Spot | null {
+  /** The caret's spot, if the character there is deleted. */
+  get lost(): Spot | null {
     const head = this.#pinned?.head;
-    this.#pinned = null;
     return head && !this.chars.isShown(head.char) ? head : null;
+  }
+
+  /** Call when the user edits or selects. */
+  release(): void {
+    this.#pinned = null;
   }
 
   /** Call with a transaction that the editor has yet to show. Returns the caret's spot if the transaction deletes the character there. */

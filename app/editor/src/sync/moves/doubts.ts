@@ -4,7 +4,7 @@
  */
 import * as Y from "yjs";
 
-import { type Char, charOf, type Chars, charsFrom, idOf, isNewer, runsOf } from "./chars.ts";
+import { type Char, charOf, type Chars, charsFrom, type Clocks, idOf, isNewer, runsOf } from "./chars.ts";
 import type { Lineage } from "./lineage.ts";
 import type { OwnText } from "./own-text.ts";
 import type { Move } from "./report.ts";
@@ -34,6 +34,8 @@ interface PastedLine {
 export class Doubts {
   /** Whether `check` has anything to look at. */
   isDue = false;
+  /** What the page had before a reload. That text arrives again, and is no news. */
+  seen: Clocks = new Map();
   /** What colleagues have inserted at a stroke since the last check. */
   #pasted: [first: Char, length: number][] = [];
 
@@ -45,6 +47,7 @@ export class Doubts {
   ) {}
 
   notePasted({ id, length, origin, rightOrigin }: Y.Item, hasDeleted: boolean): void {
+    if (!isNewer(charOf(id) + length - 1, this.seen)) return;
     const [before] = this.chars.shownBeyond({ char: charOf(id), side: -1 }, 1);
     // Yjs puts a key behind deleted letters, so a colleague's simultaneous letters can land inside the user's word.
     const isInside = ({ isDeletion, run: [first, count] }: Trace): boolean =>
@@ -115,10 +118,13 @@ export class Doubts {
     if (found.length === 0) return null;
     const [theirs, edited] = [found.map(({ line }) => line).join("\n"), charsFrom(...trace.run)];
     if (!trace.isDeletion) return this.#wrote(this.#shownHomes(edited), theirs);
+    // Once the user's copy is gone, the colleague's text is the only one.
+    const isMoved = !edited.some((char) => this.own.isDeleted(char));
+    if (isMoved && this.#shownHomes(edited).length === 0) return null;
     const own = wordsOf(theirs)
       .filter((word) => trace.words.includes(hash(word)))
       .join(" ");
-    return { did: edited.some((char) => this.own.isDeleted(char)) ? "deleted" : "moved", own, theirs };
+    return { did: isMoved ? "moved" : "deleted", own, theirs };
   }
 
   /** Several moves have crossed, and the words that the user wrote or restored have ended up away from their neighbours. */

@@ -168,9 +168,10 @@ export class Moves {
   #watch(tr: Y.Transaction): void {
     if (!tr.changed.has(this.chars.text as unknown as Y.AbstractType<Y.YEvent<Y.Text>>)) return;
     const isUsers = tr.local && tr.origin !== this;
-    const released = isUsers ? this.caret.release() : null;
     const isAtCaret = !(tr.origin instanceof Y.UndoManager) && this.intent !== "move" && this.intent !== "cells";
-    const caret = isAtCaret ? released : null;
+    const caret = isUsers && isAtCaret ? this.caret.lost : null;
+    // The letters that a filler is for come next.
+    if (isUsers && this.intent !== "filler") this.caret.release();
     const lost = isUsers ? null : this.caret.watch(tr);
     if (lost) this.traces.noteLostCaret(lost);
     for (const item of insertedItems(tr)) {

@@ -1,5 +1,6 @@
 /** Carries the memory of the user's edits over a reload. It holds ids and hashes, and no text. */
 import { fromBase64, toBase64 } from "lib0/buffer";
+import * as Y from "yjs";
 
 import { type Char, charOf, idOf } from "./chars.ts";
 import type { Moves } from "./moves.ts";
@@ -16,13 +17,14 @@ interface Saved {
   deletions: [Id, length: number, isDeleted: boolean][];
   traces: (Omit<Trace, "run" | "left" | "right"> & { run: [Id, number]; left: Id[]; right: Id[] })[];
   reports: string[];
+  seen: Id[];
 }
 
 const write = (char: Char): Id => [idOf(char).client, idOf(char).clock];
 const read = ([client, clock]: Id): Char => charOf({ client, clock });
 
 /** `reports` are those that the server may not have. */
-export function saveMoves({ own, traces }: Moves, reports: readonly Uint8Array[]): string {
+export function saveMoves({ chars, own, traces }: Moves, reports: readonly Uint8Array[]): string {
   const saved: Saved = {
     clients: [...own.clients].slice(-MAX_ENTRIES),
     anchors: own.anchors.entries
@@ -35,6 +37,7 @@ export function saveMoves({ own, traces }: Moves, reports: readonly Uint8Array[]
       left: trace.left.map(write),
       right: trace.right.map(write),
     })),
+    seen: [...Y.decodeStateVector(Y.encodeStateVector(chars.doc))],
     reports: reports.map((report) => toBase64(report)),
   };
   return JSON.stringify(saved);
@@ -47,7 +50,8 @@ export function loadMoves(moves: Moves | null, json: string): Uint8Array[] {
   return saved.reports.map(fromBase64);
 }
 
-function remember({ own, traces }: Moves, saved: Saved): void {
+function remember({ doubts, own, traces }: Moves, saved: Saved): void {
+  doubts.seen = new Map(saved.seen);
   for (const client of saved.clients) own.clients.add(client);
   for (const [first, length, anchor] of saved.anchors)
     own.anchors.set(read(first), length, anchor && { char: read(anchor[0]), side: anchor[1] });

@@ -1,7 +1,7 @@
 /** Takes back one undo step in the text as it is now. */
 import * as Y from "yjs";
 
-import { type Char, charOf, charsFrom, type Clocks, idOf, isNewer, runsOf } from "../moves/chars.ts";
+import { type Char, charOf, charsFrom, type Clocks, idOf, isNewer } from "../moves/chars.ts";
 import type { Moves } from "../moves/moves.ts";
 import { asPassage, type Move, type Piece } from "../moves/report.ts";
 import { movedRange } from "./moved-range.ts";
@@ -48,7 +48,8 @@ export function takeBack(moves: Moves, tr: Y.Transaction, step: Step): Move[] {
     inserted.filter((char) => !lineage.pieceOf(char)),
     true,
   );
-  for (const [first] of runsOf(doomed)) chars.delete(tr, emptyMarkup(moves, first, step.seen));
+  // A colleague's markers split the run of the user's letters.
+  for (const char of doomed) if (chars.itemOf(char) !== chars.itemOf(char - 1)) chars.delete(tr, emptyMarkup(moves, char, step.seen));
   return [
     { pieces: asPassage(written.moved), seen: tr.beforeState },
     { pieces: asPassage(written.restored), seen: step.seen },

@@ -369,3 +369,18 @@ test("a comment moves with its cell on both pages, also where other cells hold t
     }
   }
 });
+
+test("words that are typed after a colleague has deleted their row stay out of the next row", () => {
+  for (const row of [1, 2, 3]) {
+    const [ann, bo] = [new Person(2, begin(PADDED), "grid"), new Person(3, begin(PADDED), "grid")];
+    bo.enter({ row, column: 1 }, "to");
+    bo.press(type("W"));
+    settle(ann, bo);
+    act(ann, [deleteRow, row, 0]);
+    settle(ann, bo);
+    assert.equal(shown(ann).length, 9, "the row stays away until somebody types");
+    for (const letter of "XY") bo.press(type(letter));
+    settle(ann, bo);
+    assert.deepEqual(shown(ann), [..."abcdefghijkl"].toSpliced(3 * row, 3, "", "XY", ""));
+  }
+});

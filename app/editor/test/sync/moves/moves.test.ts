@@ -153,14 +153,14 @@ test("undo of words takes along the signs that a colleague has put around them",
     ["`", "`"],
     ["[", "](https://example.org)"],
   ] as const) {
-    const people = await team("We ship **soon**.");
+    const people = await team("We ship**soon**.");
     const [ann, bo] = people;
-    after(ann, "ship ").type("very");
+    after(ann, "ship").type(" very");
     await settle(...people);
     after(after(bo, "very").insert(closing), "ship ").insert(opening);
     await settle(...people);
     ann.undo.undo();
-    await expectText(people, "We ship **soon**.");
+    await expectText(people, "We ship**soon**.");
   }
 });
 
@@ -221,4 +221,15 @@ test("deletions that are undone after a move return in their order", async () =>
     for (const _ of words) bo.undo.undo();
     await expectText(people, `${OTHER}${SECTION}End.`);
   }
+});
+
+test("a reload raises no doubt about the user's own edits", async () => {
+  const people = await team("Keep the old plan here.\nThe old plan is here.\n");
+  const [ann] = people;
+  after(ann, "Keep the ").type("very ");
+  ann.delete(0, "Keep the ".length);
+  await settle(...people);
+  await ann.reload();
+  await settle(...people);
+  assert.deepEqual(ann.doubts, []);
 });

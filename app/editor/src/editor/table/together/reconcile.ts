@@ -8,6 +8,7 @@ import type { SharedText } from "../../../sync/shared-text.ts";
 import { repairs } from "../../../sync/undo/undo-steps.ts";
 import { intent } from "../../basics/intent.ts";
 import { EditedCells } from "./edited-cells.ts";
+import { type LostRow, lostRow, reopenRow } from "./lost-row.ts";
 import { fitNewRows } from "./new-rows.ts";
 import { addedOuterPipes, doubledPipes, isSparePipe, typedOuterPipes } from "./spare-pipe.ts";
 import { type Rescue, rescueStranded } from "./stranded.ts";
@@ -32,6 +33,7 @@ interface Plan {
 export class Reconciler {
   readonly #edited = new EditedCells(() => this.watchUnconfirmed());
   #plan: Plan | null = null;
+  #lostRow: LostRow | null = null;
 
   /** `watchUnconfirmed` is called after each of the user's edits of a table. */
   constructor(
@@ -48,6 +50,8 @@ export class Reconciler {
   after(tr: Transaction, source: "user" | "colleague" | "other"): void {
     const [edited, isStructural] = [this.#edited, source === "colleague" && changesPipes(tr)];
     if (this.#plan) this.#plan.since = this.#plan.since?.compose(tr.changes) ?? tr.changes;
+    const lost = this.#lostRow && { ...this.#lostRow, head: tr.changes.mapPos(this.#lostRow.head) };
+    this.#lostRow = source === "colleague" ? ((isStructural ? lostRow(tr) : null) ?? lost) : null;
     if (source === "colleague") {
       this.#plan = {
         since: null,
@@ -63,6 +67,12 @@ export class Reconciler {
     edited.add(tr);
     for (const at of tr.annotation(intent) !== undefined ? [] : addedOuterPipes(tr))
       this.moves.own.fillers.set(this.moves.chars.at(at), "cell");
+  }
+
+  /** Call before a key writes. */
+  beforeTyping(target: Target): void {
+    const edit = this.#lostRow && !target.state.readOnly ? reopenRow(target.state, this.#lostRow) : null;
+    if (edit) target.dispatch(target.state.update({ ...edit, userEvent: "input.table", annotations: intent.of("filler") }));
   }
 
   /** Call once the moves in a colleague's change have been followed. */
@@ -122,5 +132,8 @@ export function reconcileTables(shared: SharedText): Extension {
       reconciler.after(tr, isAside ? "other" : isShared ? "colleague" : "user");
     }
   });
-  return [clock, listener];
+  const keys = EditorView.domEventObservers({
+    beforeinput: ({ inputType }, view) => inputType === "insertText" && shared.mode === "writing" && reconciler.beforeTyping(view),
+  });
+  return [clock, listener, keys];
 }
