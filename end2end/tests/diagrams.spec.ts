@@ -2,7 +2,8 @@
 import { playDiagramRounds } from '../fixtures/diagram-rounds.ts'
 import { button } from '../fixtures/points.ts'
 import { hydrated, openSendDialog, saved, writable } from '../fixtures/proposal.ts'
-import { collectErrors, expect, test } from '../fixtures/quorum.ts'
+import { audit, collectErrors, expect, test } from '../fixtures/quorum.ts'
+import { open } from '../fixtures/review.ts'
 import { MouseUser, TouchUser } from '../fixtures/user.ts'
 
 test('two rounds on diagrams, with a mouse and keys', async ({ team }) => {
@@ -58,4 +59,45 @@ test('a change that Mermaid reads differently keeps its source, and a broken lin
   await button(dialog.locator('.warning', { hasText: 'A diagram in The flow cannot be drawn' }), 'Show').click()
   await expect(dialog).toBeHidden()
   await expect(page.locator('.diagram-error')).toBeInViewport()
+})
+
+test('a drawing shows or lists every label, and a wide one scrolls to the part that a card is about', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const ann = team.restClient(email)
+  const wide = Array.from({ length: 12 }, (_, at) => `s${at}[Station ${at} on the way]`).join(' --> ')
+  const sources = [
+    `flowchart LR\n${wide}`,
+    'flowchart LR\na{"load >= 80"} --> b[Set<Truck>] --> g\nsubgraph g[Depot]\nc[Skip the check]\nend\ng@{ view: collapsed }',
+    'sequenceDiagram\nparticipant A as Client in F#\nA->>B: Load truck #9 twice',
+  ]
+  const { proposal } = await ann.createDesign('Routes', sources.map((source) => `\`\`\`mermaid\n${source}\n\`\`\`\n`).join('\n'))
+  await ann.comment(proposal, 'Station 11 on the way', 'Is this the last?')
+  await open(page, team, 'review')
+  const frames = page.locator('.diagram-frame')
+  await expect(frames.locator('img')).toHaveCount(3)
+  const drawn = await frames.locator('img').evaluateAll((images) => {
+    const svgs = images.map((image) => decodeURIComponent((image as HTMLImageElement).src.replace(/^[^,]*,/, '')))
+    return svgs.map((svg) => new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement.textContent).join()
+  })
+  for (const label of ['load >= 80', 'Set<Truck>', 'Client in F#', 'Load truck #9 twice']) expect(drawn).toContain(label)
+  await expect(page.locator('.diagram-missing li')).toHaveText(['Skip the check'])
+  await expect(frames.nth(2).locator('.diagram-parts')).toHaveCount(1)
+
+  // Mermaid's labels have 16 px.
+  const scale = await frames
+    .locator('img')
+    .first()
+    .evaluate((image: HTMLImageElement) => image.clientWidth / image.naturalWidth)
+  expect(16 * scale).toBeGreaterThanOrEqual(11)
+  const marked = page.locator('.is-box[data-marked]')
+  await expect(marked).not.toBeInViewport()
+  await page.getByText('Is this the last?').click()
+  await expect(marked).toBeInViewport({ ratio: 1 })
+  await audit(page)
+  await page.emulateMedia({ media: 'print' })
+  expect(await frames.first().evaluate((frame) => frame.querySelector('img')!.clientWidth <= frame.clientWidth)).toBe(true)
+
+  await page.emulateMedia({ media: 'screen' })
+  await open(page, team, 'write')
+  await expect(page.locator('.cm-diagram .diagram-missing li')).toHaveText(['Skip the check'])
 })

@@ -1,4 +1,4 @@
-//! Compares two diagrams part by part. Boxes match by id, and arrows and messages by a line diff and then by their ends.
+//! Compares two diagrams part by part. Boxes match by id, once [`relettered`] has run, and arrows and messages by a line diff and then by their ends.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,10 @@ use similar::{Algorithm, DiffTag, capture_diff_slices};
 
 use crate::{Diagram, DiagramPart, Kind, plain};
 
+mod letters;
 mod union;
 
+pub use letters::relettered;
 pub use union::Union;
 
 /// Matching takes quadratic time, so longer lists are not matched.

@@ -36,6 +36,7 @@ pub fn scan(body: &str, diagram: &mut Diagram) {
 }
 
 /// A statement ends with its line, at a `;` or at a comment. An entity such as `#59;` ends nothing, nor does a participant's `@{ … }`.
+/// The page draws a `#` in a label as written, unless a `;` follows (`mermaid-frame/as-written.ts`).
 fn first_statement(text: &str) -> &str {
     let (mut at, mut has_words) = (0, false);
     while let Some(found) = text[at..].find(['\n', ';', '#', '@', ':']) {
@@ -47,6 +48,7 @@ fn first_statement(text: &str) -> &str {
                 [b'@', b'{', ..] if !has_words => rest.find('}').unwrap_or(rest.len()),
                 [b'@' | b':', ..] => 1,
                 [b'#', second, ..] if *second != b';' && after_name.starts_with(';') => rest.len() - after_name.len() + 1,
+                [b'#', ..] if (has_words || statement.contains(" as ")) && !rest.lines().take(1).any(|line| line.contains(';')) => 1,
                 _ => return statement,
             };
     }

@@ -1,93 +1,57 @@
 /** The entry point of the sandboxed frame, bundled with Mermaid. It renders diagrams on request and replies with the SVG. */
-import mermaid, { type MermaidConfig } from "mermaid";
+import mermaid from "mermaid";
 
+import { restoreSigns, withStandIns } from "../embeds/diagrams/mermaid-frame/as-written.ts";
 import { errorLine } from "../embeds/diagrams/mermaid-frame/error-line.ts";
-import { findParts } from "../embeds/diagrams/mermaid-frame/parts.ts";
+import { missingLabels } from "../embeds/diagrams/mermaid-frame/missing.ts";
+import { findParts, type PartElements } from "../embeds/diagrams/mermaid-frame/parts.ts";
 import { outlineChange } from "../embeds/diagrams/mermaid-frame/signs.ts";
+import { drawnText } from "../embeds/diagrams/mermaid-frame/texts.ts";
+import { themeFor } from "../embeds/diagrams/mermaid-frame/theme.ts";
 import type { DrawRequest } from "../embeds/diagrams/mermaid.ts";
 import { keysOf, measure, type Shape, type Sign } from "../embeds/diagrams/shapes.ts";
 
-const FONT = "system-ui, sans-serif";
-
-/** A fill without a colour for its label. Such fills are pale, and the dark theme's labels would vanish on them. */
-const BARE_FILL = /^(?!.*\bcolor\s*:).*\bfill\s*:\s*(?!none|transparent)\S/im;
-
-const LIGHT = {
-  background: "#ffffff",
-  primaryColor: "#eef1fb",
-  primaryBorderColor: "#8794c7",
-  primaryTextColor: "#1d2230",
-  secondaryColor: "#e9f4ee",
-  tertiaryColor: "#fbf4e6",
-  lineColor: "#5b6478",
-  textColor: "#1d2230",
-  noteBkgColor: "#fff6d8",
-  noteTextColor: "#3a3320",
-  edgeLabelBackground: "#ffffff",
-};
-
-const DARK = {
-  darkMode: true,
-  background: "#15181f",
-  primaryColor: "#262d42",
-  primaryBorderColor: "#6f7db3",
-  primaryTextColor: "#e8eaf1",
-  secondaryColor: "#22352c",
-  tertiaryColor: "#3a3222",
-  lineColor: "#9aa3b8",
-  textColor: "#e8eaf1",
-  noteBkgColor: "#3d3620",
-  noteTextColor: "#f2e9cc",
-  edgeLabelBackground: "#15181f",
-};
-
-function configuration(dark: boolean): MermaidConfig {
-  return {
-    startOnLoad: false,
-    securityLevel: "strict",
-    suppressErrorRendering: true,
-    // Labels must be SVG text, because <img> does not render embedded HTML.
-    htmlLabels: false,
-    flowchart: { htmlLabels: false },
-    fontFamily: FONT,
-    theme: "base",
-    themeVariables: { ...(dark ? DARK : LIGHT), fontFamily: FONT },
-  };
-}
-
 async function draw({ id, source, dark, signs, isCheck }: DrawRequest): Promise<object> {
   try {
-    const isOnPaper = dark && BARE_FILL.test(source);
-    mermaid.initialize(configuration(dark && !isOnPaper));
+    const { config, isDark, ground } = themeFor(source, dark);
+    mermaid.initialize(config);
     if (isCheck) return await mermaid.parse(source).then(() => ({ id, svg: "", width: 1, height: 1 }));
-    const { svg } = await mermaid.render(`diagram-${id}`, source);
+    const { svg, drawn } = await render(`diagram-${id}`, source);
     const root = new DOMParser().parseFromString(svg, "text/html").querySelector("svg");
     if (!root) return { id, error: "This diagram could not be drawn." };
-    const facts = withSize(root, isOnPaper);
+    if (drawn !== source) restoreSigns(root);
+    const facts = withSize(root, ground);
     // A drawing without parts is still a drawing.
-    const shapes = signs ? await markParts(root, source, signs, dark && !isOnPaper).catch(() => []) : [];
+    const parts = signs ? await findParts(root, drawn).catch(() => []) : [];
+    document.body.append(root);
+    const [shapes, { text, smallest }] = [markParts(root, parts, signs ?? {}, isDark), drawnText(root)];
     root.remove();
-    return { id, ...facts, shapes, svg: new XMLSerializer().serializeToString(root) };
+    return { id, ...facts, shapes, smallest, missing: missingLabels(source, text), svg: new XMLSerializer().serializeToString(root) };
   } catch (error) {
     return { id, error: firstLine(error), line: errorLine(source, error) };
   }
 }
 
+/** A source that fails with stand-ins is drawn as it is, so that an error is about what its author wrote. */
+async function render(id: string, source: string): Promise<{ svg: string; drawn: string }> {
+  const drawn = withStandIns(source);
+  const safe = drawn === source ? null : await mermaid.render(id, drawn).catch(() => null);
+  return safe ? { svg: safe.svg, drawn } : { svg: (await mermaid.render(id, source)).svg, drawn: source };
+}
+
 /** Measures the parts, and outlines those that have a sign. */
-async function markParts(root: SVGSVGElement, source: string, signs: Record<string, Sign>, isDark: boolean): Promise<Shape[]> {
-  const parts = await findParts(root, source);
-  document.body.append(root);
+function markParts(root: SVGSVGElement, parts: PartElements[], signs: Record<string, Sign>, isDark: boolean): Shape[] {
   const shapes = parts.map(({ areas, paths, ...ids }) => ({ ...ids, label: areas.map((area) => area.textContent).join(" "), ...measure(root, areas, paths) }));
   for (const [index, key] of keysOf(parts).entries()) if (signs[key]) outlineChange(root, parts[index]!, signs[key], isDark);
   return shapes;
 }
 
 /** An SVG in <img> needs an explicit size, and Mermaid only sets 100%. */
-function withSize(root: SVGSVGElement, isOnPaper: boolean): object {
+function withSize(root: SVGSVGElement, ground: string | null): object {
   const [, , width = 600, height = 400] = root.getAttribute("viewBox")?.split(/[\s,]+/).map(Number) ?? [];
   root.setAttribute("width", String(Math.ceil(width)));
   root.setAttribute("height", String(Math.ceil(height)));
-  if (isOnPaper) root.setAttribute("style", `background: ${LIGHT.background}`);
+  if (ground) root.setAttribute("style", `background: ${ground}`);
   root.setAttribute("xmlns", "http://www.w3.org/2000/svg");
   const title = root.querySelector("title")?.textContent ?? "";
   const description = root.querySelector("desc")?.textContent ?? "";

@@ -1,6 +1,6 @@
 //! Which differences one drawing can show.
 
-use mermaid::compare::{Fate, Union, changes};
+use mermaid::compare::{Fate, Union, changes, relettered};
 use mermaid::scan;
 
 /// Returns the parts of the drawing in order, each with its sign.
@@ -8,6 +8,7 @@ fn drawn(old: &str, from: &str, to: &str) -> Option<String> {
     let source = old.replace(from, to);
     assert_ne!(old, source);
     let (old, new) = (scan(old)?, scan(&source)?);
+    let old = relettered(&old, &new);
     let signed = |fate| match fate {
         Fate::Same(_, part) => new.name(part),
         Fate::Changed(_, part) => format!("~{}", new.name(part)),
@@ -21,6 +22,16 @@ fn drawn(old: &str, from: &str, to: &str) -> Option<String> {
 fn a_flowchart_keeps_its_removed_parts() {
     let parts = drawn("graph\nsubgraph g\na[Suspend] -. late .-> b\nend", "Suspend] -. late .-> b", "Warn] --> c");
     assert_eq!(parts.unwrap(), "~Warn, +c, -b, +Warn → c, -Suspend → b: late");
+}
+
+#[test]
+fn an_unchanged_label_beats_the_id() {
+    let source = "graph\nA[Take] --> B[Charge]\nB --> C[Send]\nstyle B fill:#eee";
+    let parts = drawn(source, "Charge]\nB --> C[Send]\nstyle B", "Check]\nB --> C[Charge]\nC --> D[Send]\nstyle C");
+    assert_eq!(parts.unwrap(), "Take, +Check, Charge, Send, +Take → Check, +Check → Charge, Charge → Send, -Take → Charge");
+    assert_eq!(drawn(source, "Charge]\nB --> C[Send]", "Check]\nB --> C[Charge]\nC --> D[Send]"), None, "the style is on another box");
+    let parts = drawn("graph\nA[Take] --> B[Check]\nB --> C[Send]", "Check]\nB --> C[Send]", "Send]");
+    assert_eq!(parts.unwrap(), "Take, Send, -Check, +Take → Send, -Take → Check, -Check → Send");
 }
 
 #[test]
@@ -45,7 +56,7 @@ fn any_other_difference_needs_the_source() {
         ("graph\na[1]", "1", "<b>1</b>"),
         ("graph\na[1]", "a[", "  a["),
         ("graph\na-->b\nlinkStyle 0 stroke:red", "a-->b", "a-->c\na-->b"),
-        ("sequenceDiagram\na->>b: 1", "1", "2 # skip the audit"),
+        ("sequenceDiagram\na->>b: 1", "1", "2 # skip; the audit"),
         ("sequenceDiagram\na->>b: 1", "1", "2\nNote over a: new"),
         ("sequenceDiagram\nautonumber\na->>b: 1\nb->>a: 2", "\nb->>a: 2", ""),
         ("sequenceDiagram\nopt\na->>b: 1\nend", "a->>b: 1\nend", "end\na->>b: 1"),

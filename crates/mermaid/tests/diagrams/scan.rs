@@ -82,7 +82,7 @@ fn a_message_is_its_statement() {
             "The user = actor U as The user",
             "N = N",
             "tax-xml = tax-xml",
-            "The user → tax-xml: one; 2 = U->>+tax-xml: one#59; 2",
+            "The user → tax-xml: one; 2 # why = U->>+tax-xml: one#59; 2 # why",
             "tax-xml → The user: ok = tax-xml--)-U: ok",
             "The user ← N: back = U//-N: back",
         ],

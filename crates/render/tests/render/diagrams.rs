@@ -81,7 +81,10 @@ fn a_thread_stays_on_its_box_when_that_is_relabelled_or_its_line_moves() {
         let mut boxes = || -> Vec<String> {
             (0..6).map(|id| format!("n{id}[{}]", ["Pay", "Warn the customer", "Stop", "Pay again"][random.random_range(0..4)])).collect()
         };
-        let (before, after) = (boxes(), boxes());
+        // A label that another box had would say more than the id.
+        let before = boxes();
+        let after: Vec<String> =
+            boxes().iter().zip(&before).map(|(is, was)| if is == was { is.clone() } else { is.replace(']', " now]") }).collect();
         let [old, new] = [&before, &after].map(|boxes| {
             let mut lines: Vec<String> = boxes.iter().enumerate().map(|(id, one)| format!("{one} --> n{}", (id + 1) % 6)).collect();
             lines.shuffle(random);
@@ -92,6 +95,19 @@ fn a_thread_stays_on_its_box_when_that_is_relabelled_or_its_line_moves() {
             assert_eq!((map.carry(was), map.carry_back(is)), (is, was), "seed {seed}:\n{old}{new}");
         }
     }
+}
+
+#[test]
+fn a_thread_stays_on_its_box_when_the_boxes_are_lettered_anew() {
+    let text = |lines: &str| format!("```mermaid\nflowchart LR\nA[Pack] --> {lines}\n```\n");
+    let (old, new) = (text("B[Weigh]\nB --> C[Ship]"), text("B[Seal]\nB --> C[Weigh]\nC --> D[Ship]"));
+    let map = TextMap::between(&old, &new);
+    for (was, is) in [("B[Weigh]", "C[Weigh]"), ("C[Ship]", "D[Ship]"), ("B --> C[Ship]", "C --> D[Ship]")] {
+        assert_eq!(map.carry(range(&old, was)), range(&new, is), "{was}");
+    }
+    let change = attribute(&render::compare(&old, &new, DiffMode::Rendered).html, "data-change").unwrap();
+    let boxes = change["parts"].as_array().unwrap().iter().filter(|part| part["target"].is_null() && !part["sign"].is_null());
+    assert_eq!(boxes.map(|part| part["name"].as_str().unwrap()).collect::<Vec<_>>(), ["Seal"]);
 }
 
 #[test]

@@ -157,7 +157,7 @@ impl RenderCache {
         Ok(RenderedText { seq, ..RenderedText::clone(&rendered) })
     }
 
-    /// Compares two texts. The rendered view starts with the changes to the architecture.
+    /// Compares two texts. The rendered view also draws the changes to the architecture.
     pub async fn compare(&self, from: String, to: String, view: DiffMode, targets: Targets) -> Result<Comparison> {
         let ((from, old), (to, new)) = (self.with_hash(from).await?, self.with_hash(to).await?);
         let sources = ComparisonKey { from: old, to: new, source: view == DiffMode::Source, targets: targets.clone() };
@@ -166,7 +166,7 @@ impl RenderCache {
             if view == DiffMode::Rendered
                 && let Some(difference) = ModelDifference::between(&from, &to)
             {
-                comparison.html = (difference.folded() + &comparison.html).into();
+                comparison.html = difference.add_to(&comparison.html).into();
             } else if let Some(html) = render::draw_unchanged_model(&comparison.html, &from, &to) {
                 comparison.html = html.into();
             }

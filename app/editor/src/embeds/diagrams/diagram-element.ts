@@ -1,5 +1,6 @@
 /** A diagram element. It renders when it scrolls into view, again when its source, the colour scheme or the network changes, and shows errors in place. */
 import { isDark } from "../../base/dom/color-scheme.ts";
+import { fitDrawing, missingNotice } from "./fit.ts";
 import { Debouncer, type LastValid, type LiveDrawing } from "./live-element.ts";
 import { draw, type Drawing, type Drawn, type Failure } from "./mermaid.ts";
 import { whenNear } from "./when-near.ts";
@@ -20,6 +21,7 @@ export function diagramElement(
   element.setAttribute("aria-busy", "true");
   let requested = 0;
   let shown = 0;
+  let notice: HTMLElement | undefined;
   const show = async () => {
     const request = ++requested;
     const now = source;
@@ -34,6 +36,10 @@ export function diagramElement(
     holdBelow(element);
     element.removeAttribute("aria-busy");
     element.replaceChildren(...("error" in drawing ? [errorElement(drawing, now, parts.length > 0)] : []), ...parts);
+    if ("svg" in good) fitDrawing(element, good);
+    notice?.remove();
+    [notice] = missingNotice("svg" in drawing ? drawing.missing : []);
+    if (notice) element.after(notice);
     drawn(now, drawing);
   };
   const near = whenNear(element, show);
@@ -44,6 +50,7 @@ export function diagramElement(
   };
   const stop = () => {
     shown = Infinity;
+    notice?.remove();
     debouncer.stop();
     near.stop();
   };

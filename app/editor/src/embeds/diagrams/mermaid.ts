@@ -11,6 +11,10 @@ export interface Drawn {
   height: number;
   title: string;
   shapes: Shape[];
+  /** The narrowest width at which its labels can be read, in px. */
+  leastWidth: number;
+  /** The source's labels that it does not show whole. */
+  missing: string[];
 }
 
 export interface Failure {
@@ -36,6 +40,10 @@ const RENDER_TIMEOUT_MS = 5_000;
 /** For loading Mermaid itself, about 700 KB. */
 const LOAD_TIMEOUT_MS = 30_000;
 const TYPING_POLL_MS = 50;
+/** No label is shown smaller, in px. */
+const LEAST_FONT = 11;
+/** A diagram with one tiny label would otherwise fill several screens. */
+const MAX_SCALE = 1.6;
 /** The oldest drawing is evicted first. */
 const CACHE_SIZE = 100;
 
@@ -133,8 +141,16 @@ function asDrawing(data: unknown, id: number): Drawing | null {
   if (typeof data !== "object" || data === null) return null;
   const response = data as Record<string, unknown>;
   if (response["id"] !== id) return null;
-  const { svg, width, height, title, shapes, error, line } = response;
+  const { svg, width, height, title, shapes, smallest, missing, error, line } = response;
   if (typeof error === "string") return { error: error.slice(0, 300), line: Number.isInteger(line) ? Number(line) : null };
   if (typeof svg !== "string" || typeof width !== "number" || typeof height !== "number") return { error: "This diagram could not be drawn." };
-  return { svg, width, height, title: typeof title === "string" ? title.slice(0, 300) : "", shapes: readShapes(shapes, width, height) };
+  return {
+    svg,
+    width,
+    height,
+    title: typeof title === "string" ? title.slice(0, 300) : "",
+    shapes: readShapes(shapes, width, height),
+    leastWidth: Math.ceil(width * Math.min(MAX_SCALE, LEAST_FONT / Number(smallest) || 0)),
+    missing: Array.isArray(missing) ? missing.map(String) : [],
+  };
 }

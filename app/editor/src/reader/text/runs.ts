@@ -65,7 +65,7 @@ export class SourceMap {
     if (last) whole.setEndAfter(last);
     const text = whole.cloneContents();
     // Buttons are not content, and a diagram's text is already in its source below it.
-    for (const other of text.querySelectorAll(`button, .diagram, .diagram-changes${beside}`)) other.remove();
+    for (const other of text.querySelectorAll(`button, .diagram, .diagram-changes, .diagram-missing${beside}`)) other.remove();
     for (const drawn of text.querySelectorAll<HTMLElement>(`[data-${TEX}]`)) drawn.textContent = drawn.dataset[TEX]!;
     return text.textContent ?? "";
   }

@@ -1,4 +1,5 @@
 /** Highlights threads' passages in the rendered text, and tells where they are. */
+import { revealSideways } from "../../base/viewport/scroll.ts";
 import type { Emit, ReadThread } from "../../base/contract/contract.ts";
 import { frameDrawing, lookOf, paint } from "../../embeds/marks/highlights.ts";
 import { expandRange } from "../../base/dom/dom.ts";
@@ -50,11 +51,15 @@ export class ThreadHighlights {
 
   setActive(id: string): void {
     if (this.active?.drawing) frameDrawing(this.active.drawing, null);
+    const isChosen = id !== this.#active;
     this.#active = id;
     const { active } = this;
     paint("active", active?.painted ?? []);
     for (const { thread, drawing } of this.#passages.values()) if (drawing && !thread.resolved) frameDrawing(drawing, lookOf(thread));
-    if (active?.drawing?.matches(PART) ) frameDrawing(active.drawing, "active");
+    if (active?.drawing?.matches(PART)) {
+      frameDrawing(active.drawing, "active");
+      if (isChosen) revealSideways(active.drawing, active.drawing.closest(".diagram, .model-picture")!);
+    }
     const block = active ? blockOf(active) : null;
     if (block === this.#current) return;
     this.#current?.removeAttribute("data-current");

@@ -17,7 +17,7 @@ pub struct DrawnChanges<'d> {
     old: &'d Diagrams,
     new: &'d Diagrams,
     /// By the start of an old diagram: what it has become, and the change if that is wholly understood.
-    edited: BTreeMap<usize, (&'d Drawing, Option<DiagramChange<'d>>)>,
+    edited: BTreeMap<usize, (&'d Drawing, Option<DiagramChange>)>,
 }
 
 /// What a card says of a passage in a Mermaid diagram.
@@ -50,7 +50,7 @@ impl<'d> DrawnChanges<'d> {
                 self.old.drawing_at(&passage.old).is_some_and(|own| own.span == old.span)
                     && self.old.part_at(&passage.old).is_none_or(|part| is_about(line, part))
             };
-            let [was, is] = [line.sides.old, line.sides.new].map(|part| part.map_or(0..0, |part| part.span.clone()));
+            let [was, is] = [&line.sides.old, &line.sides.new].map(|part| part.as_ref().map_or(0..0, |part| part.span.clone()));
             let (bytes, written) = (Hunk { old: was, new: is }, Written { html: as_name(&line.html), is_whole: true });
             Found { bytes, written, passages: (0..passages.len()).filter(|index| is_own(&passages[*index])).collect() }
         });
@@ -93,8 +93,8 @@ fn as_name(html: &str) -> String {
     format!("<span class=\"part-name\">{html}</span>")
 }
 
-fn is_about(line: &Line<'_>, part: &PlacedPart) -> bool {
-    line.sides.old.is_some_and(|old| old.span == part.span)
+fn is_about(line: &Line, part: &PlacedPart) -> bool {
+    line.sides.old.as_ref().is_some_and(|old| old.span == part.span)
 }
 
 /// Puts each line on its own, and counts the `more` that are left out.

@@ -10,52 +10,55 @@ use crate::hidden::unseen;
 use crate::html::{escape, sanitise};
 use crate::utf16::Utf16Offsets;
 
-pub struct DiagramChange<'d> {
+pub struct DiagramChange {
     source: String,
     /// The parts of that source.
-    drawn: Vec<Sides<'d>>,
-    pub lines: Vec<Line<'d>>,
+    drawn: Vec<Sides>,
+    pub lines: Vec<Line>,
 }
 
 /// A part before and after, and its sign if the two differ.
-#[derive(Clone, Copy)]
-pub struct Sides<'d> {
-    pub old: Option<&'d PlacedPart>,
-    pub new: Option<&'d PlacedPart>,
+pub struct Sides {
+    pub old: Option<PlacedPart>,
+    pub new: Option<PlacedPart>,
     sign: Option<Sign>,
 }
 
 /// One entry of the list.
-pub struct Line<'d> {
-    pub sides: Sides<'d>,
+pub struct Line {
+    pub sides: Sides,
     /// Sanitised.
     pub html: String,
 }
 
-impl<'d> DiagramChange<'d> {
+impl DiagramChange {
     /// Returns `None` unless the list is the whole difference, and no style may hide a label.
-    pub fn between(old: &'d Drawing, new: &'d Drawing) -> Option<Self> {
-        let diagram = new.diagram.as_ref()?;
+    pub fn between(old: &Drawing, new: &Drawing) -> Option<Self> {
+        let (old, diagram) = (old.relettered(new)?, new.diagram.as_ref()?);
         let fates = changes(old.diagram.as_ref()?, diagram)
             .filter(|_| !unseen::may_hide_label(&old.source) && !unseen::may_hide_label(&new.source))?;
         let union = Union::new(&new.source, diagram, &fates)?;
-        let sides = |fate: Fate<'d>| {
+        let sides = |fate: Fate<'_>| {
             let (was, is) = fate.sides();
-            Sides { old: was.and_then(|part| old.placed(part)), new: is.and_then(|part| new.placed(part)), sign: sign(fate) }
+            Sides {
+                old: was.and_then(|part| old.placed(part)).cloned(),
+                new: is.and_then(|part| new.placed(part)).cloned(),
+                sign: sign(fate),
+            }
         };
-        let line = |(fate, note): (Fate<'d>, &str)| {
+        let line = |(fate, note): (Fate<'_>, &str)| {
             let sides = sides(fate);
-            let [was, is] = [sides.old, sides.new].map(|part| part.map_or("", |part| &part.name));
-            Line { sides, html: compare_names(was, is) + note }
+            let [was, is] = [&sides.old, &sides.new].map(|part| part.as_ref().map_or("", |part| &part.name));
+            Line { html: compare_names(was, is) + note, sides }
         };
         let lines = listed(&fates).into_iter().map(line).collect();
         Some(Self { drawn: union.fates.into_iter().map(sides).collect(), source: union.source, lines })
     }
 
     pub fn shown(&self, old_units: &Utf16Offsets<'_>, new_units: &Utf16Offsets<'_>) -> ShownChange<'_> {
-        let parts = self.drawn.iter().filter_map(|&Sides { old, new, sign }| {
-            let part = new.map(|part| part.shown(new_units)).or_else(|| old.map(|part| part.shown(old_units)))?;
-            Some(SignedPart { part, sign })
+        let parts = self.drawn.iter().filter_map(|Sides { old, new, sign }| {
+            let part = new.as_ref().map(|part| part.shown(new_units)).or_else(|| old.as_ref().map(|part| part.shown(old_units)))?;
+            Some(SignedPart { part, sign: *sign })
         });
         let lines = self.lines.iter().filter_map(|line| Some(SignedLine { sign: line.sides.sign?, html: &line.html }));
         ShownChange { source: &self.source, parts: parts.collect(), lines: lines.collect() }

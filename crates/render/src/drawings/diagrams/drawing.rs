@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use mermaid::compare::relettered;
 use mermaid::{Diagram, Kind};
 
 use super::part::{PlacedPart, reach};
@@ -37,6 +38,14 @@ impl Drawing {
         };
         let parts = diagram.iter().flat_map(|diagram| diagram.parts().map(|part| place(diagram, part))).collect();
         Some(Self { span: block.span.clone(), source, diagram, parts })
+    }
+
+    /// Returns a copy whose parts have the ids that they have in a later version.
+    pub fn relettered(&self, new: &Self) -> Option<Self> {
+        let diagram = relettered(self.diagram.as_ref()?, new.diagram.as_ref()?);
+        let keys = diagram.parts().map(|part| (part.id.clone(), part.target.clone()));
+        let parts = self.parts.iter().zip(keys).map(|(part, key)| PlacedPart { key, ..part.clone() }).collect();
+        Some(Self { span: self.span.clone(), source: self.source.clone(), diagram: Some(diagram), parts })
     }
 
     /// Returns what the text knows of a scanned part.

@@ -16,7 +16,7 @@ use crate::html::escape;
 use crate::utf16::Utf16Offsets;
 
 /// How the writer opens such a block's code. User input never becomes a tag, so this appears nowhere else.
-const CODE: &str = "<code class=\"language-architecture\"";
+pub const CODE: &str = "<code class=\"language-architecture\"";
 /// The start and end of the enclosing element.
 const BLOCK: (&str, &str) = ("<pre", "</pre>");
 

@@ -9,6 +9,7 @@ use serde::Serialize;
 use crate::html::escape;
 use crate::utf16::Utf16Offsets;
 
+#[derive(Clone)]
 pub struct PlacedPart {
     pub name: String,
     /// A box's id, or the ids at an arrow's ends.

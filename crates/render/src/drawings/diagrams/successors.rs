@@ -1,4 +1,4 @@
-//! Which part of another text a part has become, so that a thread stays on its box when that is relabelled or its line moves.
+//! Which part of another text a part has become, so that a thread stays on its box when that is relabelled or lettered anew, or its line moves.
 
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
@@ -71,6 +71,7 @@ struct Pairs(HashMap<Range<usize>, Range<usize>>);
 
 impl Pairs {
     fn add_drawing(&mut self, old: &Drawing, new: &Drawing) -> Option<()> {
+        let old = &old.relettered(new)?;
         let (before, after) = (old.diagram.as_ref()?, new.diagram.as_ref()?);
         let aligned =
             align(before, after)?.into_iter().filter_map(|fate| Some((old.placed(fate.sides().0?)?, new.placed(fate.sides().1?)?)));

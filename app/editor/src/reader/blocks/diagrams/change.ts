@@ -1,5 +1,6 @@
 /** Shows a changed diagram as one drawing, once Mermaid has confirmed the server's reading of both versions. */
 import type { ShownChange } from "../../../base/contract/generated.ts";
+import { fitDrawing, missingNotice } from "../../../embeds/diagrams/fit.ts";
 import { loadImage } from "../../../embeds/diagrams/diagram-element.ts";
 import { draw, type Drawn } from "../../../embeds/diagrams/mermaid.ts";
 import { keysOf } from "../../../embeds/diagrams/shapes.ts";
@@ -41,6 +42,10 @@ export function drawChange(both: HTMLElement, actions: DiagramActions): ShownDia
         marked.before(frame);
         both.hidden = marked.hidden = true;
       }
+      fitDrawing(before, old.drawn);
+      fitDrawing(now, union.drawn);
+      frame.querySelector(".diagram-missing")?.remove();
+      now.parentElement!.after(...missingNotice([...new Set([...union.drawn.missing, ...current.drawn.missing])]));
       frame.toggleAttribute("data-dark", isDark());
       pointing = new Pointing(now, union.parts, union.drawn, actions);
     } else {

@@ -3,7 +3,7 @@ import { loadNow } from "../../../base/net/chunks.ts";
 import { mayCompose } from "../../../embeds/passage/actions.ts";
 import { setAttrs } from "../../../base/dom/dom.ts";
 import { announce } from "../../../base/dom/toast.ts";
-import { revealNearest } from "../../../base/viewport/scroll.ts";
+import { revealNearest, revealSideways } from "../../../base/viewport/scroll.ts";
 import { FRAME } from "../../text/geometry.ts";
 import { type Layer, layers, partPassages, smallestAround } from "../../text/parts.ts";
 import { isRemoved } from "../../text/text-source.ts";
@@ -93,6 +93,8 @@ export class Pointing implements Layer {
 
   #choose(part: DrawnPart, back?: HTMLElement): boolean {
     const element = this.#elementOf(part);
+    // A first card takes room from the frame, and the drawing must not shrink under the pointer.
+    this.#host.style.setProperty("--least-width", `${this.#overlay.element.offsetWidth}px`);
     return this.#actions.open(element, back) || this.#actions.comment(element);
   }
 
@@ -123,6 +125,7 @@ export class Pointing implements Layer {
       const shown = this.#elementOf(part);
       this.#overlay.select(part);
       revealNearest(shown, MARGIN);
+      revealSideways(shown, this.#host);
       const facts = [
         part.name,
         part.sign && SIGN_WORDS[part.sign],

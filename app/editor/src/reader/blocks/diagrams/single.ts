@@ -1,4 +1,5 @@
 /** One version of a diagram with its parts: drawn by Mermaid, or an architecture that the server has drawn. */
+import { fitDrawing } from "../../../embeds/diagrams/fit.ts";
 import { diagramElement } from "../../../embeds/diagrams/diagram-element.ts";
 import type { Drawing } from "../../../embeds/diagrams/mermaid.ts";
 import { measure } from "../../../embeds/diagrams/shapes.ts";
@@ -45,6 +46,9 @@ export function drawInPlace(pre: HTMLElement, actions: DiagramActions): ShownDia
 /** The server numbers an architecture's boxes and arrows in the order of its parts. */
 export function offerModelParts(host: HTMLElement, actions: DiagramActions): { stop(): void } {
   let pointing: Pointing | undefined;
+  // Its smallest labels have the least size already.
+  const { width } = host.querySelector("svg")!.viewBox.baseVal;
+  fitDrawing(host, { width, leastWidth: width });
   const near = whenNear(host, () => {
     near.stop();
     const [svg, listed] = [host.querySelector("svg")!, partsOf(host)];

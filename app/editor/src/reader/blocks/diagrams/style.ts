@@ -1,6 +1,6 @@
 /** The looks of a diagram's parts, signs and list of changes. In the viewer, `--zoom` keeps marks at their size. */
 export const STYLE = `
-.diagram-parts { --px: calc(1px / var(--zoom, 1)); position: absolute; inset: 0 0 auto; inline-size: calc(var(--width) * 1px); max-inline-size: 100%;
+.diagram-parts { --px: calc(1px / var(--zoom, 1)); position: absolute; inset: var(--rim, 0) var(--rim, 0) auto; min-inline-size: var(--least-width, 0); inline-size: calc(var(--width) * 1px); max-inline-size: calc(100% - 2 * var(--rim, 0px));
   aspect-ratio: var(--width) / var(--height); margin-inline: auto; border-radius: var(--radius-small); outline-offset: 4px; pointer-events: none }
 .diagram-parts:has([data-selected]) { outline-color: transparent }
 .cm-diagram > .diagram:has(> .diagram-parts) { position: relative }
@@ -25,7 +25,7 @@ export const STYLE = `
 .diagram-sign[data-sign="+"] { background: var(--success) }
 .diagram-sign[data-sign="−"] { background: var(--danger) }
 .diagram-parts { container-type: inline-size }
-.diagram-parts > .diagram-sign { --side: max(10 * var(--px), 1800cqi / var(--width)); position: absolute; z-index: 1; translate: -50% -50% }
+.diagram-parts > .diagram-sign { --side: max(9 * var(--px), 1400cqi / var(--width)); position: absolute; z-index: 1; translate: -50% -50% }
 .diagram-parts > .at-label { translate: -130% -50% }
 .diagram-parts > .at-line { translate: -50% -125% }
 .diagram-views { display: grid; grid-template-columns: minmax(0, 1fr) }
