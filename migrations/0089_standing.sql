@@ -194,3 +194,6 @@ $$;
 update connections set types = types || '{design.state}' where kind <> 'webhook' and 'proposal.merged' = any(types);
 
 alter table contributions add column via text;
+
+-- An imported design's sentence now comes only from its decision or its summary, so the indexer reads those designs again.
+update search_texts set first_sentence = null where design in (select design from sources);

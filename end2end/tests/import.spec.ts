@@ -153,7 +153,7 @@ test('a zip with names and encodings from Windows and macOS is imported on a pho
   await expect(page).toHaveURL(/\/designs\/2$/)
 })
 
-test('Word files and the pages of a Confluence space become clean Markdown', async ({ team }) => {
+test('Word files, the pages of a Confluence space and Obsidian’s notes become clean Markdown', async ({ team }) => {
   const page = await openImport(team)
   await choose(page, 'Choose a zip or files', [path.join(ARCHIVES, 'libreoffice.docx'), path.join(ARCHIVES, 'pandoc.docx')])
   await expect(page.getByLabel('Date of pandoc.docx')).toHaveValue('2026-12-29')
@@ -170,6 +170,19 @@ test('Word files and the pages of a Confluence space become clean Markdown', asy
   await expect(page.getByRole('img', { name: 'Flow' })).toHaveJSProperty('naturalWidth', 120)
   await page.getByRole('link', { name: 'booked twice' }).click()
   await expect(page).toHaveURL(/\/designs\/\d+#s-double-entry$/)
+
+  await page.goto(`/teams/${team.slug}/import`)
+  const notes = {
+    'Depots.md': 'See [[Routes#Tolls]].\n\n:::warning\n![[map.png]]\n:::\n',
+    'Routes.md': 'By road.\n\n## Tolls\n',
+    'files/map.png': PICTURE,
+  }
+  await choose(page, 'Choose a folder', writeFolder(notes))
+  await importAll(page, 2)
+  await page.getByRole('link', { name: 'Depots' }).click()
+  await expect(page.locator('.prose .alert img')).toHaveJSProperty('naturalWidth', 120)
+  await page.getByRole('link', { name: 'Routes > Tolls' }).click()
+  await expect(page).toHaveURL(/\/designs\/\d+#s-tolls$/)
 })
 
 test('an archive past a limit is refused with the reason', async ({ team }) => {

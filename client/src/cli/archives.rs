@@ -4,6 +4,7 @@ use crate::name::slug;
 
 pub mod export;
 mod fetch;
+mod formats;
 pub mod git;
 pub mod history;
 pub mod import;
@@ -17,6 +18,7 @@ mod send;
 mod source;
 pub mod sync;
 mod writers;
+mod zips;
 
 fn team(text: &str) -> Result<String, &'static str> {
     slug(text).ok_or("use the slug from the team's URL")

@@ -6,6 +6,7 @@ use model::file_path::{self, FileKind};
 use model::source;
 use pulldown_cmark::{Event, LinkType, Parser, Tag};
 
+use crate::dialect::{self, Converted, Paths};
 use crate::fields::Fields;
 use crate::markup::{is_blank, is_unset, plain};
 use crate::notices::SUPERSEDED_BY;
@@ -34,6 +35,15 @@ const MAX_STATUS_CHARS: usize = 200;
 const MAX_CLUES: usize = 8;
 /// A text that only says where it moved to is no longer than this.
 const MAX_POINTER_BYTES: usize = 400;
+
+/// Like [`describe`], but with the archive's paths it converts another program's Markdown first.
+pub fn describe_converted(path: &str, file: &str, paths: Option<&Paths>) -> Facts {
+    let Some(Converted { text, warnings }) = paths.and_then(|paths| dialect::convert(path, file, paths)) else {
+        return describe(path, file);
+    };
+    let facts = describe(path, &text);
+    Facts { warnings: [warnings, facts.warnings].concat(), converted: (text != file).then_some(text), ..facts }
+}
 
 /// Reads a Markdown file or a side file in YAML.
 pub fn describe(path: &str, file: &str) -> Facts {

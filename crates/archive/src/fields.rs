@@ -2,6 +2,7 @@
 
 use render::front_matter;
 
+use crate::ImportState;
 use crate::markup::{is_blank, plain, with_plain_spaces, without_marker};
 use crate::{notices, status};
 
@@ -63,7 +64,10 @@ impl Fields {
         let (matter, body) = self.all.split_at(self.in_front_matter);
         // A stage comes last, because beside a status it is a product's, such as "beta".
         let stage = values(&self.all, "stage");
-        [matter, body].into_iter().flat_map(|fields| STATUSES.split('|').flat_map(|key| values(fields, key))).chain(stage)
+        let own = move || [matter, body].into_iter().flat_map(|fields| STATUSES.split('|').flat_map(|key| values(fields, key)));
+        // "Not implemented" says nothing about the decision.
+        let is_built = move |value: &&str| own().next().is_none() && status::read(&plain(value)).state == Some(ImportState::Implemented);
+        own().chain(values(&self.all, "implementation status").filter(is_built)).chain(stage)
     }
 
     /// Returns the word before "number" in a key such as `kep-number`, and the value.

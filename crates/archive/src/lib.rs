@@ -12,6 +12,7 @@ pub mod correction;
 pub mod dates;
 pub mod decode;
 pub mod descent;
+pub mod dialect;
 pub mod export;
 mod facts;
 mod fields;
@@ -25,7 +26,7 @@ pub mod template;
 mod titles;
 pub mod web_file;
 
-pub use facts::describe;
+pub use facts::{describe, describe_converted};
 pub use plan::{find_pictures, is_template, link_files, plan, withhold_attachments};
 pub use successor::find_successor;
 pub use titles::CUT_TITLE;

@@ -29,6 +29,19 @@ pub fn stem(name: &str) -> &str {
     name.rsplit_once('.').filter(|(_, extension)| extension.chars().all(char::is_alphabetic)).map_or(name, |(stem, _)| stem)
 }
 
+/// Splits a name such as `Ledger 0a1b…` into the page's title and the 32 digits that Notion gives the page.
+pub fn split_notion_id(stem: &str) -> Option<(&str, &str)> {
+    stem.rsplit_once(' ').filter(|(_, id)| id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
+/// Returns a name without the id that Notion or Confluence has added, as in `Ledger_65601`. Such an id is no design's number.
+pub fn without_page_id(stem: &str) -> &str {
+    let is_id = |(title, id): &(&str, &str)| {
+        id.len() > 4 && !id.starts_with('0') && id.bytes().all(|byte| byte.is_ascii_digit()) && !SERIES.contains(&&*title.to_lowercase())
+    };
+    split_notion_id(stem).or_else(|| stem.rsplit_once('_').filter(is_id)).map_or(stem, |(title, _)| title)
+}
+
 /// Splits a name such as `2021-05-11-proxy`, `2021-05-proxy` or `20210511-proxy` into its date and the rest.
 pub fn dated(name: &str) -> Option<(String, &str)> {
     let dashed = name.get(..10).filter(|date| date.matches('-').count() == 2).map(|date| (date.to_owned(), &name[10..]));

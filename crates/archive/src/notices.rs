@@ -51,7 +51,9 @@ pub fn pointer(text: &str) -> Option<&str> {
     let moves = ["moved", "renamed"].into_iter().flat_map(|verb| lower.match_indices(verb));
     let mut of_itself = moves.map(|(at, _)| at).filter(|at| {
         let (before, after) = (text[..*at].rsplit('\n').next().unwrap_or_default(), lower[*at..].trim_start_matches(char::is_alphabetic));
-        let is_own_word = |word: &str| [KINDS, AUXILIARIES, "this the it file note"].iter().any(|list| is_among(word, list));
+        let is_own_word = |word: &str| {
+            [KINDS, AUXILIARIES, "this the it file note warning important caution attention update"].iter().any(|list| is_among(word, list))
+        };
         let subject = names::in_title(before).map_or(before, |(found, _)| found.rest);
         // "Renamed fields break clients" is about something else.
         let next = after.trim_start_matches([' ', '\u{a0}']).split(|sign: char| !sign.is_alphabetic()).next().unwrap_or_default();

@@ -61,6 +61,7 @@ pub use parse::front_matter;
 pub use parse::prompt::without_prompts;
 pub use structure::content_hash::content_hash;
 pub use structure::outline::OutlineSection;
+pub use structure::slugs::slug;
 pub use structure::title::is_slug;
 
 /// A rendered text.

@@ -14,6 +14,7 @@ use crate::rest::laptop::Laptop;
 
 mod guesses;
 mod names;
+mod wikis;
 
 const SVG: &str =
     r#"<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9" content="&lt;mxfile/&gt;"><script>alert(1)</script></svg>"#;

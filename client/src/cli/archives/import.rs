@@ -84,12 +84,15 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let mut checkout = git.map(|git| Checkout::read(git, &source, &entries)).transpose()?.flatten();
     let mut rows = plan(&sender, &entries, checkout.as_mut(), repository.as_deref(), &mut inventory).await?;
     if rows.is_empty() {
-        return Err(Error::usage(format!("{} has no Markdown files.", import.path.display())));
+        return Err(Error::usage(format!(
+            "{} has no Markdown files. Export the pages as Markdown, or as HTML for the import on the team's page.",
+            import.path.display()
+        )));
     }
     let project = checkout.as_ref().and_then(|checkout| checkout.git.project());
     archive::link_files(&mut rows, &source.with_linked(&entries), &inventory, project.as_deref());
     answer_statuses(&mut rows, &import, &inventory)?;
-    if let Some(checkout) = &checkout {
+    if let Some(checkout) = &mut checkout {
         sender.repository = checkout.git.web_address(&checkout.head);
         checkout.complete(&mut rows);
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use archive::{Action, Entry, Inventory, Row, StoredDesign, decode};
+use archive::{Action, Entry, Inventory, Row, StoredDesign};
 use model::file_path::{self, FileKind};
 
 use super::send::Sender;
@@ -68,7 +68,7 @@ fn own_paths(inventory: &Inventory) -> HashMap<String, i32> {
 /// Looks for the design of each file that is at no design's path. Returns why some must be left out.
 async fn identify(sender: &Sender<'_>, rows: &[Row], trail: &Trail<'_>, inventory: &mut Inventory) -> Result<HashMap<String, String>> {
     let (files, owned, mut doubts) = (sender.source, own_paths(inventory), HashMap::new());
-    let text = |path: &str| decode::text(&files.read(path).unwrap_or_default()).0;
+    let text = |path: &str| files.text(path).unwrap_or_default();
     let mut finder = Finder::new(sender.api, sender.team, inventory, trail, |path| files.has(path));
     let mut designs: HashMap<i32, &mut StoredDesign> = inventory.designs.iter_mut().map(|design| (design.number, design)).collect();
     // The plan's own guesses stand, unless the design has other names that may know better.

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
 use archive::web_file::WebFile;
-use archive::{Imported, Inventory, Row, Updated, decode};
+use archive::{Imported, Inventory, Row, Updated};
 use model::file_path;
 use model::picture::{MappedPicture, PictureMap};
 use serde_json::{Value, json};
@@ -89,7 +89,7 @@ impl<'a> Sender<'a> {
 
     /// Adds the text and its pictures to a request. A picture that the server refuses is named, and the text still goes.
     async fn with_file(&self, row: &Row, mut fields: Value) -> Result<Value> {
-        let (text, mut pictures) = (decode::text(&self.source.read(&row.path)?).0, PictureMap::new());
+        let (text, mut pictures) = (self.source.text(&row.path)?, PictureMap::new());
         let remote = self.network.as_ref().map(|_| render::picture_keys(&text)).unwrap_or_default();
         for key in row.pictures.keys().chain(remote.iter().filter(|key| file_path::is_remote(key) && !row.pictures.contains_key(*key))) {
             match self.upload(row, key).await {

@@ -1,19 +1,20 @@
 //! The files of a folder, a git checkout or a zip. No link is followed, so nothing is read from outside.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::fs::{self, File};
 use std::io::Read;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
 
+use archive::dialect::{self, Paths};
 use archive::web_file::WebFile;
 use archive::{Entry, Inventory, MAX_ENTRIES, MAX_UNPACKED_BYTES, attachment, decode};
 use model::file_path::{self, FileKind, MAX_DEPTH};
 use walkdir::WalkDir;
-use zip::ZipArchive;
 
+use super::formats;
 use super::git::Git;
 use super::progress::Progress;
+use super::zips::{Listing, Zips};
 use crate::cli::files::resolve;
 use crate::cli::{identity, picture_file};
 use crate::io::warn;
@@ -24,8 +25,10 @@ const MAX_FILE_BYTES: u64 = 32 << 20;
 
 pub struct Source {
     store: Store,
-    /// By each file's path: its name in the store, and its size.
-    files: BTreeMap<String, (String, u64)>,
+    files: Listing,
+    names: Paths,
+    /// Whether git has the files, which are then taken byte for byte.
+    is_checkout: bool,
     /// The folder that has the texts, with its last slash. In a checkout, their pictures may be elsewhere.
     pub scope: String,
     /// Further paths of designs' files, which are read if they are here, and followed through git's history.
@@ -36,14 +39,15 @@ pub struct Source {
 
 enum Store {
     Folder(PathBuf),
-    Zip(Mutex<ZipArchive<File>>),
+    Zip(Zips),
 }
 
 impl Source {
     /// Opens a zip or a folder, and returns the folder's checkout too if git has files in it.
     pub fn open(path: &Path) -> Result<(Self, Option<Git>)> {
         if !fs::metadata(path).map_err(|error| Error::reading(path, error))?.is_dir() {
-            return Ok((Self::zip(path)?, None));
+            let (zips, files) = Zips::open(path)?;
+            return Ok((Self::new(Store::Zip(zips), files, String::new())?, None));
         }
         let git = Git::find(path).or_else(|error| {
             // Git's own message has the command that trusts another user's checkout.
@@ -70,7 +74,7 @@ impl Source {
     }
 
     pub fn checkout(git: &Git, folder: &Path) -> Result<Self> {
-        Self::folder(&git.root, git.files()?, Self::scope(git, folder)?)
+        Ok(Self { is_checkout: true, ..Self::folder(&git.root, git.files()?, Self::scope(git, folder)?)? })
     }
 
     pub fn scope(git: &Git, folder: &Path) -> Result<String> {
@@ -100,29 +104,17 @@ impl Source {
         Self::new(Store::Folder(root.into()), names.into_iter().filter_map(describe).collect(), scope)
     }
 
-    fn zip(path: &Path) -> Result<Self> {
-        let file = File::open(path).map_err(|error| Error::reading(path, error))?;
-        let failed = |error| Error::reading(path, format!("it is neither a folder nor a complete zip file ({error})"));
-        let (mut zip, mut files) = (ZipArchive::new(file).map_err(failed)?, BTreeMap::new());
-        for index in 0..zip.len().min(4 * MAX_ENTRIES) {
-            let entry = zip.by_index_raw(index).map_err(failed)?;
-            // macOS writes UTF-8 without saying so, and Windows writes its own code page.
-            let path = decode::path(std::str::from_utf8(entry.name_raw()).unwrap_or(entry.name()));
-            if entry.is_file() && !path.split('/').any(decode::is_clutter) {
-                files.insert(path, (index.to_string(), entry.size()));
-            }
-        }
-        // The one folder that was zipped is no part of the paths.
-        let top = files.keys().next().and_then(|path: &String| Some(format!("{}/", path.split_once('/')?.0))).unwrap_or_default();
-        if top != "../" && top != "/" && files.keys().all(|path| path.starts_with(&top)) {
-            files = files.into_iter().map(|(path, file)| (path[top.len()..].to_owned(), file)).collect();
-        }
-        Self::new(Store::Zip(Mutex::new(zip)), files, String::new())
-    }
-
-    fn new(store: Store, mut files: BTreeMap<String, (String, u64)>, scope: String) -> Result<Self> {
+    fn new(store: Store, mut files: Listing, scope: String) -> Result<Self> {
         files.retain(|path, _| !path.split('/').any(decode::is_clutter));
-        let source = Self { store, files, scope, watched: BTreeSet::new(), known_pictures: HashMap::new() };
+        let source = Self {
+            store,
+            names: Paths::new(files.keys()),
+            is_checkout: false,
+            files,
+            scope,
+            watched: BTreeSet::new(),
+            known_pictures: HashMap::new(),
+        };
         if source.paths().count() > MAX_ENTRIES {
             return Err(Error::usage(format!("The archive has more than {MAX_ENTRIES} files. Name the folder that has the designs.")));
         }
@@ -165,17 +157,16 @@ impl Source {
         let mut bytes = Vec::new();
         let read = match &self.store {
             Store::Folder(root) => File::open(root.join(name)).and_then(|file| file.take(MAX_FILE_BYTES).read_to_end(&mut bytes)),
-            Store::Zip(zip) => {
-                let mut zip = zip.lock().unwrap_or_else(PoisonError::into_inner);
-                let entry = zip.by_index(name.parse().unwrap_or(usize::MAX)).map_err(|error| failed(error.to_string()))?;
-                // The limits went by the size that the zip states.
-                if entry.take(size + 1).read_to_end(&mut bytes).is_ok_and(|length| length as u64 == *size) {
-                    return Ok(bytes);
-                }
-                return Err(failed("the zip is damaged".into()));
-            }
+            Store::Zip(zips) => return zips.read(name, *size).map_err(failed),
         };
         read.map(|_| bytes).map_err(|error| failed(error.to_string()))
+    }
+
+    /// Returns a file's text as it is imported.
+    pub fn text(&self, path: &str) -> Result<String> {
+        let text = decode::text(&self.read(path)?).0;
+        let converted = if self.is_checkout { None } else { dialect::convert(path, &text, &self.names) };
+        Ok(converted.map_or(text, |converted| converted.text))
     }
 
     /// Reads the texts in the scope, and the pictures that they may show.
@@ -221,23 +212,17 @@ impl Source {
         let mut entry = Entry { path: path.into(), ..Entry::default() };
         let kind = FileKind::of(path);
         match (kind != FileKind::Other).then(|| self.read(path)) {
-            None => entry.problem = advice(path).map(str::to_owned),
+            None => entry.problem = formats::for_document(path).map(str::to_owned),
             Some(Err(error)) => entry.problem = Some(error.detail),
             Some(Ok(bytes)) if kind == FileKind::Picture => entry.hash = Some(self.hash_picture(&bytes)),
             Some(Ok(bytes)) => {
                 let (text, warning) = decode::text(&bytes);
-                entry.facts.insert(archive::describe(path, &text)).warnings.extend(warning);
+                let facts = entry.facts.insert(archive::describe_converted(path, &text, (!self.is_checkout).then_some(&self.names)));
+                let is_foreign = self.is_checkout && dialect::convert(path, &text, &self.names).is_some_and(|other| other.text != text);
+                facts.warnings.extend(warning.into_iter().chain(is_foreign.then(|| dialect::NOT_CONVERTED.into())));
+                facts.converted = None;
             }
         }
         entry
-    }
-}
-
-/// Says how a document in another format can come.
-fn advice(path: &str) -> Option<&'static str> {
-    match path.rsplit_once('.')?.1.to_ascii_lowercase().as_str() {
-        "docx" | "html" | "htm" => Some("Import it on the team's page, which converts it to Markdown."),
-        "adoc" | "asciidoc" | "rst" => Some("Convert it to Markdown first, for example with pandoc."),
-        _ => None,
     }
 }

@@ -21,8 +21,9 @@ mod identity;
 mod plan;
 
 operations! {
-    /// Reads what files say about themselves. Role: editor.
-    DescribeFiles { team: String, files: Vec<TextFile> } -> Vec<Facts>, rpc: "/rpc/archives/describe", typescript: true, continue_as: true, limit: File;
+    /// Reads what files say about themselves. With the archive's `paths`, it converts other programs' Markdown first. Role: editor.
+    DescribeFiles { team: String, files: Vec<TextFile>, #[serde(default)] paths: Vec<String> } -> Vec<Facts>,
+        rpc: "/rpc/archives/describe", typescript: true, continue_as: true, limit: File;
 
     /// Says what an import would do with each file, and changes nothing. Role: editor.
     PlanImport { team: String, entries: Vec<Entry> } -> Plan, rpc: "/rpc/archives/plan", typescript: true, continue_as: true, limit: File;

@@ -55,7 +55,7 @@ impl Fields {
             }
             // After the title and the next heading, a "Status:" belongs to something that the text describes.
             if outer.is_none() {
-                self.read_lines(&section.lines[..section.lines.len().min(room)]);
+                self.read_lines(section, room);
             }
             room = room.saturating_sub(section.lines.len() + 1);
         }
@@ -67,14 +67,18 @@ impl Fields {
         if is_first || status::is_among(&heading, "decision outcome resolution update note") {
             let mut start = Self::default();
             let opening = section.lines.iter().take(OPENING_LINES).take_while(|line| !has_columns(line)).count();
-            start.read_lines(&section.lines[..opening]);
+            start.read_lines(section, opening);
             self.asides.extend(start.statuses().chain(start.notices.iter().map(|(words, _)| words.as_str())).map(str::to_owned));
         }
     }
 
-    fn read_lines(&mut self, lines: &[&str]) {
+    fn read_lines(&mut self, section: &Section<'_>, count: usize) {
+        let lines = &section.lines[..section.lines.len().min(count)];
+        let is_item = |index: usize| lines[index].starts_with(['-', '*', '+']) && without_marker(lines[index]).len() < lines[index].len();
         for (index, line) in lines.iter().enumerate() {
-            self.read_line(line, &lines[index + 1..]);
+            // An item's value ends where its nesting ends.
+            let is_beside = |next: &usize| is_item(index) && is_item(*next) && section.indents[*next] <= section.indents[index];
+            self.read_line(line, &lines[index + 1..(index + 1..lines.len()).find(is_beside).unwrap_or(lines.len())]);
             let unquoted = line.trim_start_matches(['>', ' ']);
             // An item or a row that says "Rejected" is one of several things.
             if unquoted == without_marker(line) && !line.starts_with('|') {
@@ -102,10 +106,15 @@ fn kind<'a>(section: &Section<'a>) -> Kind<'a> {
     }
 }
 
-/// A heading that other sections or much text come before is only a title if it stands above them.
+/// A field, a notice, a badge or a quotation may stand above a title, and a sentence about the subject may not.
+fn is_prose(line: &str) -> bool {
+    line.starts_with(char::is_alphabetic) && line.ends_with(['.', '。']) && !line.contains(": ") && notices::in_line(line).is_none()
+}
+
+/// A heading that other sections or prose come before is only a title if it stands above them.
 fn is_title(section: &Section<'_>, before: &[Section<'_>], kinds: &[Kind<'_>]) -> bool {
     let is_above = |(earlier, kind): (&Section<'_>, &Kind<'_>)| match kind {
-        _ if earlier.level == 0 => earlier.lines.len() < HEAD_LINES,
+        _ if earlier.level == 0 => earlier.lines.len() < HEAD_LINES && !earlier.lines.iter().any(|line| is_prose(line)),
         Kind::Notice => section.level <= earlier.level,
         _ => section.level < earlier.level,
     };

@@ -29,6 +29,8 @@ impl Fields {
                     }
                 }
             }
+            // The head of a table about other things may have a column "Title".
+            [rule, rows @ ..] if is_rule(rule) && normal(keys[0]) == "title" && !rows.iter().any(|row| is_field(cells(row)[0])) => {}
             _ => keys.chunks_exact(2).for_each(|pair| self.add(pair[0], pair[1])),
         }
     }
@@ -75,7 +77,9 @@ fn pair(part: &str) -> Option<(&str, &str)> {
 
 /// Returns the items of the list under a key, or the line under a status's key.
 fn value_below(key: &str, after: &[&str]) -> String {
-    let own = after.iter().take_while(|line| !line.contains(": ") && !pair(without_marker(line)).is_some_and(|(key, _)| is_field(key)));
+    let own = after.iter().take_while(|line| {
+        !line.contains(": ") && !line.contains(":**") && !pair(without_marker(line)).is_some_and(|(key, _)| is_field(key))
+    });
     let items = own.enumerate().take_while(|(index, line)| without_marker(line).len() < line.len() || (*index == 0 && is_status(key)));
     items.map(|(_, line)| without_marker(line)).collect::<Vec<_>>().join("\n")
 }

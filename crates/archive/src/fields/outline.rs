@@ -13,6 +13,8 @@ pub struct Section<'a> {
     pub heading: &'a str,
     /// Trimmed, and without empty ones, comments, code, tables about other things and the entries of a table of contents.
     pub lines: Vec<&'a str>,
+    /// How far each of those lines is indented, in bytes.
+    pub indents: Vec<usize>,
 }
 
 /// The first section has no heading.
@@ -21,10 +23,12 @@ pub fn sections(text: &str) -> Vec<Section<'_>> {
     while let Some(line) = lines.next() {
         let underlined = || lines.next_if(|next| underlines(next, line)).map(|next| (if next.starts_with('=') { 1 } else { 2 }, line));
         if let Some((level, heading)) = marked_heading(line).or_else(underlined) {
-            all.push(std::mem::replace(&mut section, Section { level, heading, lines: Vec::new() }));
+            all.push(std::mem::replace(&mut section, Section { level, heading, ..Section::default() }));
         } else if lines.peek().is_some_and(|next| starts_other_table(line, next)) {
             while lines.next_if(|row| row.contains('|')).is_some() {}
         } else if !line.is_empty() && !is_contents_entry(line) {
+            let start = line.as_ptr().addr() - text.as_ptr().addr();
+            section.indents.push(start - text[..start].trim_end_matches([' ', '\t']).len());
             section.lines.push(line);
         }
     }

@@ -5,7 +5,7 @@ use model::file_path::{self, FileKind, folder, name};
 use super::Files;
 use super::folders::{Folders, side_file};
 use super::series::Series;
-use crate::names::{dated, numbered, stem};
+use crate::names::{dated, numbered, stem, without_page_id};
 use crate::status::is_among;
 use crate::{Entry, Facts, notices, titles};
 
@@ -84,7 +84,7 @@ fn role<'a>(files: &Files<'a>, entry: &'a Entry, owner: Option<&'a str>) -> Opti
         Some(owner) => other("It is an appendix.", Some(owner)),
         None if INDEXES.contains(&lower.as_str()) => other("It is an index.", None),
         None if is_project_file(own, facts) => other("It is about the repository.", None),
-        None => Some(Role::Design { stem: own, side: None }),
+        None => Some(Role::Design { stem: without_page_id(own), side: None }),
     }
 }
 

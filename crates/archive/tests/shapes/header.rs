@@ -65,3 +65,24 @@ fn a_successor_is_found_wherever_its_line_is_wrapped() {
     }
     assert_eq!(read("# A\n\nSuperseded by:\nStatus: Draft\n").status_word, "draft");
 }
+
+#[test]
+fn a_list_of_owners_ends_where_its_nesting_ends() {
+    let head = "# Depots\n\n- **Owners:**\n  - Ada King\n  - Bo Ek\n- Reviewed in May\n- **Implementation Status:** ";
+    let [built, open] =
+        ["Implemented", "Not implemented"].map(|status| crate::rows(&[("1-depots.md", &format!("{head}{status}\n"))]).remove(0));
+    assert_eq!(built.authors.iter().map(|author| &*author.name).collect::<Vec<_>>(), ["Ada King", "Bo Ek"]);
+    assert_eq!((built.state, open.state), (archive::ImportState::Implemented, archive::ImportState::Accepted));
+}
+
+#[test]
+fn a_stub_is_no_accepted_design_however_it_calls_for_attention() {
+    for lead in ["> WARNING: ", "**Important:** ", "> [!CAUTION]\n> ", ""] {
+        let all = crate::rows(&[
+            ("1-depots.md", "# Depots\n"),
+            ("2020-01-02-old.md", &format!("{lead}This page has moved to [it](1-depots.md)\n")),
+        ]);
+        let stub = crate::row(&all, "2020-01-02-old.md");
+        assert_eq!((stub.state, stub.successor.as_deref()), (archive::ImportState::Superseded, Some("1-depots.md")), "{lead}");
+    }
+}

@@ -5,6 +5,7 @@ use archive::{Action, Entry, Inventory, Row, decode, describe, export, hash, pla
 use model::file_path::FileKind;
 
 mod dates;
+mod dialects;
 mod header;
 mod names;
 mod roles;

@@ -96,3 +96,11 @@ fn a_stub_leaves_its_number_to_the_real_file() {
         assert_eq!(rows(&[("0007-a.md", text)])[0].status_word, "none", "{text}");
     }
 }
+
+#[test]
+fn the_id_of_a_wikis_page_is_no_number_and_no_part_of_a_title() {
+    let paths = ["ADR-7-Tolls_88123.md", "Depots_44101.md", "Routes 12345678901234567890123456789012.md", "Trucks_44102.md"];
+    let all = crate::rows(&paths.map(|path| (path, "Status: Accepted\n")));
+    let found = paths.map(|path| (crate::row(&all, path).number.unwrap(), crate::row(&all, path).title.as_str()));
+    assert_eq!(found, [(7, "Tolls"), (8, "Depots"), (9, "Routes"), (10, "Trucks")]);
+}

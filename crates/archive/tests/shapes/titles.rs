@@ -79,3 +79,16 @@ fn a_number_that_no_design_can_have_is_not_counted_on_from() {
     let all = rows(&[("a.md", "# A\n\nTicket number: 2147483647\n"), ("b.md", "# B\n")]);
     assert_eq!([all[0].number, all[1].number], [Some(1), Some(2)]);
 }
+
+#[test]
+fn a_title_is_never_the_head_of_a_table_or_a_later_subheading() {
+    for (text, title) in [
+        ("# Brokers\n\n| Title | Licence | Price |\n|---|---|---|\n| One | MIT | 0 |\n", "Brokers"),
+        ("# Brokers\n\n| Title | Licence |\n|---|---|\n| One | MIT |\n", "Brokers"),
+        ("| Title | Brokers |\n|---|---|\n| Status | Accepted |\n", "Brokers"),
+        ("Trucks leave at six.\n\n## Exceptions\n\nNone.\n", "Depot hours"),
+        ("Status: Accepted\n\n## Opening times\n", "Opening times"),
+    ] {
+        assert_eq!(crate::rows(&[("Depot hours.md", text)])[0].title, title, "{text}");
+    }
+}

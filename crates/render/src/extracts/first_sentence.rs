@@ -1,6 +1,6 @@
-//! Finds a text's first sentence of prose, which stands for its summary. Metadata, notes and a template's instructions are passed over.
+//! Finds the first sentence of the section that a text calls its decision or its summary. Metadata, notes and a template's instructions are passed over.
 
-use pulldown_cmark::{Event, HeadingLevel, TagEnd};
+use pulldown_cmark::{Event, TagEnd};
 use unicode_segmentation::UnicodeSegmentation;
 
 use crate::parse::markdown::{Events, plain_text};
@@ -19,32 +19,27 @@ const MAX_DEPTH: usize = 8;
 /// Their full stops end no sentence.
 const ABBREVIATIONS: [&str; 12] = ["e.g.", "i.e.", "vs.", "cf.", "approx.", "incl.", "dr.", "mr.", "mrs.", "ms.", "fig.", "z.b."];
 
-/// Returns the sentence as plain text on one line. A summary that opens the text wins over the remarks above it.
+/// Returns the sentence as plain text on one line. A decision wins over a summary, and a text without either section has no such sentence.
 pub fn first_sentence(markdown: &str) -> Option<String> {
     let blocks = read(markdown);
-    let mut found = (0..blocks.len()).filter_map(|place| Some((&blocks[place], sentence_of(&blocks[place..])?)));
-    let (first, sentence) = found.next()?;
-    let next = first.is_preamble.then(|| found.find(|(block, _)| !block.is_preamble)).flatten();
-    Some(next.filter(|(block, _)| block.section == Section::Summary).map_or(sentence, |(_, summary)| summary))
+    let first_in =
+        |section| (0..blocks.len()).filter(|place| blocks[*place].section == section).find_map(|place| sentence_of(&blocks[place..]));
+    first_in(Section::Decision).or_else(|| first_in(Section::Summary))
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Section {
+    Decision,
     Summary,
-    /// Such as the status or the table of contents.
-    Formality,
     #[default]
     Other,
 }
 
 /// A paragraph or a list's item.
 #[derive(Default)]
-#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Block {
     text: String,
     section: Section,
-    /// Whether no heading but the title stands above it.
-    is_preamble: bool,
     is_item: bool,
     is_task: bool,
     /// Whether it has letters outside links and italics.
@@ -53,7 +48,7 @@ struct Block {
 
 fn read(markdown: &str) -> Vec<Block> {
     let (mut blocks, mut block, mut open) = (Vec::new(), Block::default(), Vec::<TagEnd>::new());
-    let (mut section, mut is_preamble) = (Section::Other, true);
+    let mut section = Section::Other;
     for (event, _) in Events::new(markdown) {
         let crossed = match &event {
             Event::Start(tag) => {
@@ -68,11 +63,10 @@ fn read(markdown: &str) -> Vec<Block> {
             continue;
         }
         let done = std::mem::take(&mut block);
-        if let Event::End(TagEnd::Heading(level)) = event {
+        if let Event::End(TagEnd::Heading(_)) = event {
             section = boilerplate::section(&done.text);
-            is_preamble &= level == HeadingLevel::H1 && section == Section::Other;
-        } else if done.has_own_words && !done.is_task && section != Section::Formality {
-            blocks.push(Block { section, is_preamble, ..done });
+        } else if done.has_own_words && !done.is_task && section != Section::Other {
+            blocks.push(Block { section, ..done });
         }
     }
     blocks

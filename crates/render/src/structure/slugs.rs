@@ -48,7 +48,7 @@ pub fn name(id: &str) -> &str {
 
 /// Follows github-slugger: lowercases the text, keeps letters, combining marks, digits, `-` and connectors such as `_`, and turns spaces
 /// into `-`. `app/editor/src/markdown/anchors/link-targets.ts` follows links to the anchors of earlier releases.
-fn slug(text: &str) -> String {
+pub fn slug(text: &str) -> String {
     static DROPPED: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"[^\p{Alphabetic}\p{M}\p{Nd}\p{Pc} -]").expect("a valid pattern"));
     DROPPED.replace_all(&text.trim().to_lowercase(), "").replace(' ', "-")
 }

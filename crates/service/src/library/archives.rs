@@ -1,6 +1,7 @@
 //! Archives: what a team has already, what an import would do, and where links to files and old names lead.
 
 use api::archives::{AcceptedFile, DescribeFiles, Facts, GetInventory, Inventory, Plan, PlanImport, Source, StoredDesign, Ties};
+use archive::dialect::Paths;
 use async_trait::async_trait;
 use db::sources::InventoryRow;
 use model::account::Caller;
@@ -28,10 +29,14 @@ mod update;
 
 #[async_trait]
 impl Handle<DescribeFiles> for Service {
-    async fn handle(&self, caller: &Caller, DescribeFiles { team, files }: DescribeFiles) -> Result<Vec<Facts>> {
+    async fn handle(&self, caller: &Caller, DescribeFiles { team, files, paths }: DescribeFiles) -> Result<Vec<Facts>> {
         self.authorize_team(caller, &team, Permission::Propose).await?;
-        let length = files.iter().map(|file| file.text.len() + 1_000).sum();
-        run_cpu(length, move || files.iter().map(|file| archive::describe(&file.path, &file.text)).collect()).await
+        let length = files.iter().map(|file| file.text.len() + 1_000).sum::<usize>() + 100 * paths.len();
+        run_cpu(length, move || {
+            let paths = (!paths.is_empty()).then(|| Paths::new(&paths));
+            files.iter().map(|file| archive::describe_converted(&file.path, &file.text, paths.as_ref())).collect()
+        })
+        .await
     }
 }
 

@@ -50,3 +50,12 @@ async fn a_commit_shows_whether_the_day_comes_first(db: PgPool) {
     repository.import("docs").await;
     assert_eq!(origin(&repository, 2).await["date"], "2018-05-02");
 }
+
+#[testkit::test(slow)]
+async fn a_design_keeps_its_date_when_a_stub_stays_at_its_old_path(db: PgPool) {
+    let repository = Repository::new(db).await;
+    repository.shell("echo '# Depots' >docs/depots.md; by cy --date 2018-05-03T12:00:00");
+    repository.shell("mv docs/depots.md docs/2-a.md; echo 'WARNING: This page has moved to [2](2-a.md)' >docs/depots.md; by cy");
+    repository.import("docs").await;
+    assert_eq!(origin(&repository, 2).await["date"], "2018-05-03");
+}

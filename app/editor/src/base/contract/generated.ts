@@ -290,8 +290,8 @@ export type Day = {
   words: string;
 };
 
-/** Reads what files say about themselves. Role: editor. */
-export type DescribeFiles = { team: string; files: Array<TextFile> };
+/** Reads what files say about themselves. With the archive's `paths`, it converts other programs' Markdown first. Role: editor. */
+export type DescribeFiles = { team: string; files: Array<TextFile>; paths: Array<string> };
 
 /** A design as shown in autocompletion and in the preview of a reference such as D-12. */
 export type DesignCard = {
@@ -449,6 +449,8 @@ export type Facts = {
   linked: Array<string>;
   /** Whether an export wrote it, as an index or a decision. */
   is_generated: boolean;
+  /** The text to import instead, if it was in another program's Markdown. The other facts are then about this text. */
+  converted?: string;
   warnings: Array<string>;
 };
 

@@ -1,6 +1,6 @@
 /** Asks the server's recogniser what an import would do. Nothing is made here. */
 import type { Entry as Described } from "../../base/contract/generated.ts";
-import type { Archive, Entry, Properties } from "./read/archive.ts";
+import { type Archive, blobEntry, type Entry, type Properties } from "./read/archive.ts";
 import { type Choice, openChoice } from "./read/choice.ts";
 import { isAttachable, isText, readText, readUpTo, sha256 } from "./read/content.ts";
 import { Allowance, problemOf, Refusal } from "./read/limits.ts";
@@ -28,6 +28,7 @@ export async function planChoice(choice: Choice, work: Work): Promise<Plan> {
 export async function planArchive({ entries, leftOut }: Archive, work: Work): Promise<Plan> {
   const described: Described[] = [];
   const warnings = new Map<string, string[]>();
+  const files = new Map(entries.map((entry) => [entry.path, entry]));
   for (const batch of batches(entries)) {
     const texts: { file: Described; text: string }[] = [];
     for (const entry of batch) {
@@ -40,12 +41,17 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
       warnings.set(entry.path, [...(entry.warnings ?? []), ...notes]);
     }
     if (texts.length === 0) continue;
-    const facts = await call(work, "describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })) });
-    for (const [at, { file }] of texts.entries()) file.facts = facts[at];
+    // Only links between pages need every path.
+    const paths = (texts.some(({ text }) => /\[\[|notion\./.test(text)) ? entries : batch).map(({ path }) => path);
+    const answers = await call(work, "describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })), paths });
+    for (const [at, { file }] of texts.entries()) {
+      const { converted, ...facts } = answers[at]!;
+      file.facts = facts;
+      if (converted !== undefined) files.set(file.path, { ...files.get(file.path)!, ...blobEntry(file.path, new Blob([converted])) });
+    }
   }
   work.progress("Looking for designs", 0, 0);
   const answer = await call(work, "plan", { entries: described });
-  const files = new Map(entries.map((entry) => [entry.path, entry]));
   const rows = answer.rows.map(({ path, ...row }) => {
     const isMarkdown = warnings.has(path) && !/\.ya?ml$/i.test(path);
     const planned = { ...row, path, warnings: [...(warnings.get(path) ?? []), ...row.warnings] };
@@ -68,6 +74,8 @@ function unused(entries: readonly Entry[], rows: readonly PlannedRow[], mayAttac
   const whyOf = (path: string): string => {
     if (/\.(adoc|asciidoc|rst|org|tex)$/i.test(path)) return "Convert it to Markdown first, for example with pandoc.";
     if (/\.(doc|odt|rtf|pages|gdoc)$/i.test(path)) return "Save it as a Word file (.docx) first.";
+    if (path === "entities.xml") return "This is Confluence’s XML export. Export the space as HTML instead.";
+    if (/\.csv$/i.test(path)) return "A table in a CSV file is not imported. Paste it into a design from a spreadsheet.";
     if (isAttachable(path) && !mayAttach) return "No text shows it, and only an admin’s import keeps linked files.";
     return isAttachable(path) ? "No text shows it or links to it." : "It is not Markdown, Word or HTML.";
   };

@@ -55,6 +55,22 @@ test("a zip among other files is not opened", async () => {
   );
 });
 
+test("a zip that holds only zips is opened as one archive, but not without end", async () => {
+  const part = (name: string): Promise<File> => zipOf([[`Export-1/${name}.md`, name]]);
+  const { entries } = await open(
+    await zipOf([
+      ["Part-1.zip", await part("a")],
+      ["Part-2.zip", await part("b")],
+    ]),
+  );
+  const texts = await Promise.all(entries.map(async (entry) => `${entry.path}: ${new TextDecoder().decode(await entry.read())}`));
+  assert.deepEqual(texts, ["a.md: a", "b.md: b"]);
+  let nested = await part("a");
+  for (let depth = 0; depth < 4; depth++) nested = await zipOf([["inner.zip", nested]]);
+  await assert.rejects(open(nested), /more than 3 deep/);
+  await assert.rejects(open(await zipOf([["Part-1.zip", await statingSize(await part("a"), 3 * 1024 ** 3)]])), /larger than 2 GB/);
+});
+
 test("UTF-8 keeps its byte order mark and line ends", async () => {
   assert.deepEqual(await decode("\ufeff# Café\r\n"), { text: "\ufeff# Café\r\n", warnings: [] });
 });

@@ -35,7 +35,10 @@ impl Checkout {
     }
 
     /// Gives the new designs the authors and the dates that their texts lack or leave in doubt.
-    pub fn complete(&self, rows: &mut [Row]) {
+    pub fn complete(&mut self, rows: &mut [Row]) {
+        // Git sees no move if a stub stays at the old path.
+        let stubs = rows.iter().filter(|row| ["moved", "renamed"].iter().any(|verb| row.status.to_lowercase().starts_with(verb)));
+        self.history.join(&stubs.filter_map(|row| Some((row.path.clone(), row.successor.clone()?))).collect::<Vec<_>>());
         dates::settle(rows, |row| self.history.of_file(&row.path).iter().filter_map(|commit| dates::first_day(&commit.date)).collect());
         for row in rows {
             if row.action == Action::Create && row.authors.is_empty() {

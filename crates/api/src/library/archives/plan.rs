@@ -75,6 +75,10 @@ pub struct Facts {
     pub linked: Vec<String>,
     /// Whether an export wrote it, as an index or a decision.
     pub is_generated: bool,
+    /// The text to import instead, if it was in another program's Markdown. The other facts are then about this text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub converted: Option<String>,
     pub warnings: Vec<String>,
 }
 

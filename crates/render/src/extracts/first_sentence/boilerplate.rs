@@ -2,9 +2,10 @@
 
 use super::Section;
 
-const SUMMARIES: [&str; 5] = ["summary", "abstract", "tl;dr", "executive summary", "overview"];
+const DECISIONS: [&str; 5] = ["decision", "the decision", "decision outcome", "decision summary", "decision and justification"];
+const SUMMARIES: [&str; 5] = ["summary", "abstract", "tl;dr", "tldr", "executive summary"];
 
-/// The names of fields, and of the sections that hold nothing but a field.
+/// The names of fields and notes.
 const FIELDS: &str = "status|state|date|start date|created|updated|last updated|author|authors|author(s)|owner|owners|deciders|reviewers|\
     approvers|stakeholders|consulted|informed|tags|version|feature name|issue|tracking issue|ticket|tickets|technical story|discussion|\
     supersedes|superseded by|metadata|contents|table of contents|toc|changelog|revision history|license|note|nb|important|warning|todo|\
@@ -19,8 +20,8 @@ pub(super) fn section(heading: &str) -> Section {
     let name = heading.trim_matches(|sign: char| !sign.is_alphabetic()).to_lowercase();
     if SUMMARIES.contains(&name.as_str()) {
         Section::Summary
-    } else if is_field(&name) || name.ends_with("checklist") {
-        Section::Formality
+    } else if DECISIONS.contains(&name.as_str()) {
+        Section::Decision
     } else {
         Section::Other
     }

@@ -30,7 +30,7 @@ async fn import_archive(world: &World) {
     for (state, date, authors) in files {
         let file = json!({
             "team": SLUG, "path": format!("{state}.md"), "fingerprint": state, "title": format!("Ledger {state}"), "state": state,
-            "text": format!("# Ledger\n\nStatus: {state}\n\n{SENTENCE} We want one.\n"), "date": date, "authors": authors,
+            "text": format!("# Ledger\n\nStatus: {state}\n\n## Summary\n\n{SENTENCE} We want one.\n"), "date": date, "authors": authors,
         });
         world.service.call(&world.di, read::<ImportFile>(file).unwrap()).await.unwrap();
     }

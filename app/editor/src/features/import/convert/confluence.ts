@@ -1,5 +1,6 @@
 /** Takes a page of Confluence's HTML export out of its frame, and turns its macros into plain HTML. */
-import { all, COMMENTS_LOST, type Page, rename, replaceByText, setTitle, wordsOf } from "./page.ts";
+import { writeEmoticons } from "./emoticons.ts";
+import { all, COMMENTS_LOST, type Page, rename, setTitle, wordsOf } from "./page.ts";
 
 const MONTHS = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 /** Confluence's panels by the callouts of the same colour. */
@@ -43,9 +44,14 @@ function takeMetadata({ body, fields }: Page): void {
   if (written) fields.set("date", month > 0 ? `${year}-${`${month}`.padStart(2, "0")}-${day.padStart(2, "0")}` : written);
 }
 
-function simplifyMacros({ body }: Page): void {
-  for (const icon of all(body, 'img.emoticon, img[src^="images/icons/"]')) {
-    replaceByText(icon, icon.matches(".emoticon") ? (icon.getAttribute("data-emoji-fallback") ?? icon.getAttribute("alt") ?? "") : "");
+function simplifyMacros(page: Page): void {
+  const { body } = page;
+  writeEmoticons(page);
+  for (const icon of all(body, 'img[src^="images/icons/"]')) icon.remove();
+  // The export has only a placeholder for what Jira would have said about the issue.
+  for (const issue of all(body, ".jira-issue")) {
+    const key = issue.querySelector(".issue-placeholder") && issue.querySelector("a.jira-issue-key");
+    if (key) issue.replaceWith(key);
   }
   for (const code of all(body, "pre[data-syntaxhighlighter-params]")) code.className = code.getAttribute("data-syntaxhighlighter-params")!;
   for (const [panel, callout] of Object.entries(CALLOUTS)) {

@@ -11,8 +11,11 @@ import { type Allowance, problemOf } from "../read/limits.ts";
 import type { Work } from "../work.ts";
 import { cleanConfluence, isConfluence } from "./confluence.ts";
 import { cleanGoogleDoc, isGoogleDoc } from "./google-docs.ts";
-import { headingAnchors, localLinks, relink, type Target } from "./links.ts";
+import { headingAnchors, localiseLinks, localLinks, relink, type Target } from "./links.ts";
+import { lostWords } from "./lost-words.ts";
 import { toMarkdown } from "./markdown.ts";
+import { cleanNotion, isNotion } from "./notion.ts";
+import { pathsById } from "./page-ids.ts";
 import { all, OMISSIONS, type Page, parsePage, setTitle } from "./page.ts";
 import { PictureFolder } from "./pictures.ts";
 
@@ -37,6 +40,7 @@ export async function convertDocuments(archive: Archive, documents: readonly Ent
   if (documents.some(({ path }) => DOCX.test(path))) await import("./docx.ts");
   const entries = new Map(archive.entries.map((entry) => [entry.path, entry]));
   const drafts = new Map<string, Draft>();
+  const byId = pathsById(documents.map(({ path }) => path));
   const taken = new Set(entries.keys());
   const step = async (source: Entry, done: number, action: () => Promise<void>): Promise<void> => {
     work.signal.throwIfAborted();
@@ -44,10 +48,11 @@ export async function convertDocuments(archive: Archive, documents: readonly Ent
     await action().catch((error: unknown) => entries.set(source.path, { ...source, problem: problemOf(error) }));
   };
   for (const [at, source] of documents.entries()) {
-    const stem = source.path.replace(/\.\w+$/, "");
+    // Confluence names a file by its id alone if the title has special signs, and the id would be read as a number.
+    const stem = source.path.replace(/(?<=^|\/)[1-9]\d{4}(?=\.html$)/, "Page_$&").replace(/\.\w+$/, "");
     const problem = reasonToSkip(source.path, stem, taken);
     if (problem) entries.set(source.path, { ...source, problem });
-    else await step(source, at, async () => void drafts.set(source.path, await toDraft(source, stem, allowance)));
+    else await step(source, at, async () => void drafts.set(source.path, await toDraft(source, stem, allowance, byId)));
     if (drafts.has(source.path)) taken.add(`${stem}.md`);
   }
   for (const { links } of drafts.values()) for (const { path, id } of links) drafts.get(path)?.linked.add(id);
@@ -55,12 +60,12 @@ export async function convertDocuments(archive: Archive, documents: readonly Ent
     await step(draft.source, documents.length + at, async () => {
       const { body } = parsePage(await draft.html.text());
       relink(body, draft.source.path, drafts);
-      const text = new Blob([toMarkdown(body, draft.fields)]);
+      const text = toMarkdown(body, draft.fields);
       entries.delete(draft.source.path);
       entries.set(draft.path, {
-        ...blobEntry(draft.path, text),
+        ...blobEntry(draft.path, new Blob([text])),
         origin: draft.source.path,
-        warnings: draft.warnings,
+        warnings: [...draft.warnings, ...lostWords(body, text)],
         properties: draft.properties,
       });
       for (const picture of draft.pictures) entries.set(picture.path, picture);
@@ -75,10 +80,11 @@ function reasonToSkip(path: string, stem: string, taken: ReadonlySet<string>): s
   return taken.has(`${stem}.md`) ? `Not converted, because there is already ${stem}.md.` : null;
 }
 
-async function toDraft(source: Entry, stem: string, allowance: Allowance): Promise<Draft> {
+async function toDraft(source: Entry, stem: string, allowance: Allowance, byId: ReadonlyMap<string, string>): Promise<Draft> {
   const pictures = new PictureFolder(stem);
   const page = DOCX.test(source.path) ? await (await import("./docx.ts")).readDocx(source, pictures, allowance) : await readHtml(source);
   await pictures.takeEmbedded(page);
+  localiseLinks(page.body, source.path, byId);
   if (all(page.body, "table pre").some((code) => /^[\t\u00a0 ]+\S/m.test(code.textContent ?? "") && isInDataTable(code)))
     page.warnings.add("Code in a table of several cells lost its indentation.");
   return {
@@ -99,6 +105,7 @@ async function readHtml(source: Entry): Promise<Page> {
   const { text, warnings } = await readText(source, MAX_HTML_MB);
   const page = parsePage(text.replace(/^\ufeff/, ""));
   for (const warning of warnings) page.warnings.add(warning);
+  if (isNotion(page)) cleanNotion(page);
   applySheet(page.body, page.styles);
   for (const omission of keepMeaning(page.body)) page.warnings.add(OMISSIONS[omission]);
   const isOffice = isGoogleDoc(page) || isFromOffice(page.body) || page.body.textContent?.includes("\uec03");

@@ -1,6 +1,7 @@
 /** Points the links between converted pages at their Markdown files and at the anchors that their headings will have. */
 import { byAnchor, decode, slug } from "../../../markdown/anchors/fragments.ts";
 import { all, HEADINGS, wordsOf } from "./page.ts";
+import { linkedId } from "./page-ids.ts";
 import { toAddress } from "./pictures.ts";
 
 /** What links need to know about a converted page. */
@@ -29,6 +30,14 @@ export function headingAnchors(body: HTMLElement): Map<string, string> {
   return anchors;
 }
 
+/** Points the links that name an exported page by its id at that page's file. */
+export function localiseLinks(body: HTMLElement, from: string, byId: ReadonlyMap<string, string>): void {
+  for (const link of all(body, "a[href]")) {
+    const path = byId.get(linkedId(link) ?? "");
+    if (path) link.setAttribute("href", toAddress(relative(from, path)) + (/#.*/.exec(link.getAttribute("href")!)?.[0] ?? ""));
+  }
+}
+
 /** Returns the file and the id that each link inside the archive leads to. `from` is the page's original path. */
 export function localLinks(body: HTMLElement, from: string): { link: HTMLElement; path: string; id: string }[] {
   return all(body, "a[href]").flatMap((link) => {
@@ -46,17 +55,23 @@ export function relink(body: HTMLElement, from: string, targets: Targets): void 
     const target = targets.get(path);
     if (!target) continue;
     const file = target === own && id !== "" ? "" : toAddress(relative(from, target.path));
-    link.setAttribute("href", id === "" ? file : `${file}#${target.headings.get(id) ?? anchorName(id)}`);
+    link.setAttribute("href", id === "" ? file : `${file}#${headingFor(target, id) ?? anchorName(id)}`);
   }
   for (const place of all(body, "[id], a[name]")) {
     const id = idOf(place);
-    if (!own.linked.has(id) || own.headings.has(id)) continue;
+    if (!own.linked.has(id) || headingFor(own, id) !== undefined) continue;
     const anchor = body.ownerDocument.createElement("a");
     anchor.setAttribute("data-anchor", anchorName(id));
     if (place.matches("p, li, td, th, div")) place.insertBefore(anchor, place.firstChild);
     else
       (place.closest("pre, code, tr") ? (place.closest("table") ?? place.closest("pre") ?? place.closest("code")!) : place).before(anchor);
   }
+}
+
+/** On the web, Confluence names a heading `Open-questions`, and in an export `Ledger-Openquestions`. */
+function headingFor({ headings }: Target, id: string): string | undefined {
+  const letters = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+  return headings.get(id) ?? [...headings.values()].find((anchor) => letters(anchor) === letters(id));
 }
 
 function idOf(element: Element): string {

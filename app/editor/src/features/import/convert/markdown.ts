@@ -38,6 +38,8 @@ function archiveRules(service: TurndownService): void {
       return address === "" ? words : `!${markdownLink(words, address)}`;
     },
   });
+  // Turndown would join a summary to the words that it unfolds.
+  service.addRule("folded text", { filter: ["details", "summary"], replacement: (text) => `\n\n${text.trim()}\n\n` });
   service.addRule("footnote", {
     filter: (node) => node.hasAttribute("data-note"),
     replacement: (text, node) => `\n\n[^${Number(node.getAttribute("data-note"))}]: ${text.trim().replace(/\n(?=.)/g, "\n    ")}\n\n`,

@@ -1,11 +1,13 @@
 /** Opens what somebody chose or dropped: a folder, a zip or some files. */
 import { type Archive, blobEntry, isClutter, type RawEntry, toArchive } from "./archive.ts";
-import { type Allowance, checkDepth, problemOf } from "./limits.ts";
+import { type Allowance, checkDepth, problemOf, Refusal } from "./limits.ts";
 
 /** Files from a file input, or the files and folders of a drop. */
 export type Choice = readonly (File | FileSystemEntry)[];
 
 const ZIP = /\.zip$/i;
+/** A zip can hold itself. */
+const MAX_NESTING = 3;
 
 /** Returns what a drop holds. It must be called during the event, after which the browser empties the transfer. */
 export function droppedChoice(transfer: DataTransfer): Choice {
@@ -19,21 +21,31 @@ export function nameOf(choice: Choice): string {
   return choice.length === 1 ? first!.name : `${choice.length} files`;
 }
 
-/** Lists the chosen files. A zip is opened only if it was chosen by itself, so that zips cannot nest. */
+/** Lists the chosen files. */
 export async function openChoice(choice: Choice, allowance: Allowance, signal: AbortSignal): Promise<Archive> {
   const found: RawEntry[] = [];
   for (const each of choice) {
     for await (const entry of walk(each, "")) {
       signal.throwIfAborted();
-      if (choice.length === 1 && ZIP.test(entry.path) && !entry.path.includes("/")) {
-        const { listZip } = await import("./zip.ts");
-        return markZips(toArchive(await listZip(entry.blob!, allowance)));
-      }
-      allowance.addEntry(entry.size);
+      // A zip that is opened counts by what it holds.
+      allowance.addEntry(ZIP.test(entry.path) ? 0 : entry.size);
       found.push(entry);
     }
   }
-  return markZips(toArchive(found));
+  return markZips(toArchive(await openParts(found, allowance, signal)));
+}
+
+/** Zips with nothing beside them are the parts of one archive. Notion's export is a zip of such parts. */
+async function openParts(entries: RawEntry[], allowance: Allowance, signal: AbortSignal, depth = 0): Promise<RawEntry[]> {
+  const parts = entries.filter(({ path }) => !isClutter(path));
+  if (parts.length === 0 || !parts.every(({ path, problem, isLink }) => ZIP.test(path) && !problem && !isLink)) return entries;
+  if (depth > MAX_NESTING) throw new Refusal(`This archive has zip files more than ${MAX_NESTING} deep. Unpack it, and choose the folder.`);
+  const [{ listZip }, opened] = [await import("./zip.ts"), [] as RawEntry[][]];
+  for (const part of parts) {
+    signal.throwIfAborted();
+    opened.push(await openParts(await listZip(part.blob ?? (await part.read()), allowance), allowance, signal, depth + 1));
+  }
+  return opened.flat();
 }
 
 function markZips(archive: Archive): Archive {
