@@ -72,7 +72,7 @@ test('a drawing shows or lists every label, and a wide one scrolls to the part t
   ]
   const { proposal } = await ann.createDesign('Routes', sources.map((source) => `\`\`\`mermaid\n${source}\n\`\`\`\n`).join('\n'))
   await ann.comment(proposal, 'Station 11 on the way', 'Is this the last?')
-  await open(page, team, 'review')
+  await open(page, team, 'read?text=live')
   const frames = page.locator('.diagram-frame')
   await expect(frames.locator('img')).toHaveCount(3)
   const drawn = await frames.locator('img').evaluateAll((images) => {

@@ -1,10 +1,12 @@
 /** Gives a drawing the room that its labels need, and says under the drawing what it leaves out. */
-import { createEl, createIcon } from "../../base/dom/dom.ts";
+import { createEl, createIcon, setAttrs } from "../../base/dom/dom.ts";
 import type { Drawn } from "./mermaid.ts";
 
 /** A narrower `host` scrolls sideways (`diagram.css`), and a frame around it may use the room beside the text. */
 export function fitDrawing(host: HTMLElement, { width, leastWidth }: Pick<Drawn, "width" | "leastWidth">): void {
   host.style.setProperty("--least-width", `${leastWidth}px`);
+  // The keyboard must be able to scroll the drawing.
+  setAttrs(host, { tabindex: "0", role: "group", "aria-label": host.ariaLabel ?? "Drawing" });
   const frame = host.closest<HTMLElement>(".diagram-frame");
   frame?.style.setProperty("--wanted-width", `${Math.max(width, leastWidth)}px`);
 }

@@ -58,6 +58,8 @@ export function themeFor(source: string, isPageDark: boolean): Theme {
     flowchart: { htmlLabels: false },
     fontFamily: FONT,
     theme: "base",
+    // An arrow would show through its label, and strike the words out.
+    themeCSS: ".edgeLabel rect { opacity: 1; }",
     // Mermaid would mix our colours with those of the source's theme.
     themeVariables: { ...(own === undefined || own === "base" ? colours : {}), fontFamily: FONT },
   };
