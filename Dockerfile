@@ -26,11 +26,11 @@ USER quorum
 FROM base AS build
 WORKDIR /quorum
 COPY . .
-# With the caches, a later build compiles only what has changed.
+# With the caches, a later build compiles only what has changed. They need BuildKit, which Docker has through its plugin buildx.
 RUN --mount=type=cache,id=quorum-crates,target=/usr/local/cargo/registry \
     --mount=type=cache,id=quorum-target,target=/quorum/target \
     bash make/needs.sh site \
-    && bash -c 'source make/lib.sh && build_quorum' \
+    && bash -c 'source make/lib.sh && source make/machine/check.sh && CARGO_BUILD_JOBS=$(build_jobs) build_quorum' \
     && mkdir -p /built/server \
     && cp -r --parents make target/debug/quorum target/site /built \
     && chmod -R a+rX /built

@@ -13,6 +13,7 @@ needs() { [[ $wanted == *" $1 "* ]]; }
 check() {
     problems=() installable=()
     check_rust
+    if needs site; then check_wasm_linker; fi
     check_node
     check_folders
     if needs site || needs tests; then check_compiler; fi

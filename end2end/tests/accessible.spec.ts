@@ -305,7 +305,7 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await expect(page.getByRole('radio', { name: /^Request changes/ })).toBeChecked()
   await tabTo(page, 'textbox', /^Summary/)
   await page.keyboard.type('Who owns the sweeper?')
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
   await expect(bar(page).getByRole('button', { name: 'You requested changes' })).toBeFocused()
   await expect(page.getByLabel(/^Summary/)).toHaveValue('')
   await tabTo(page, 'button', 'Changes requested')

@@ -37,7 +37,7 @@ test('a sequence diagram starts a model, an author answers and accepts, and a re
     await expect(page.getByText(/Left out: .*“basket”.*1 reply/)).toBeVisible()
     await expect(editor(page)).toContainText('flow "Buy" app -> shop -> orders')
     await expect(start).toHaveCount(0)
-    await page.keyboard.press('Control+z')
+    await page.keyboard.press('ControlOrMeta+z')
     await expect(start).toBeVisible()
     await saved(page)
   })
@@ -54,7 +54,7 @@ test('a sequence diagram starts a model, an author answers and accepts, and a re
     await page.getByLabel('Why is this risk acceptable?').fill('Only a draft.')
     await page.keyboard.press('Enter')
     await expect.poll(() => exportedText(page)).toContain('# accept F104: Only a draft.\ndatabase stock')
-    await editor(page).press('Control+z')
+    await editor(page).press('ControlOrMeta+z')
     await expect.poll(() => exportedText(page)).not.toContain('# accept')
   })
 

@@ -6,7 +6,7 @@ test('an architecture block has a live diagram, completion, findings and renamin
   const { page } = await team.signInAs('Ann')
   await createDesign(page, team.slug, 'Shop')
   await page.locator('.cm-content[contenteditable="true"]').click()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await expect(page.locator('.cm-content[aria-autocomplete]')).toBeVisible()
   await page.keyboard.type('```architecture\nsystem Shop\nservice web "Web shop"\n')
@@ -58,7 +58,7 @@ test('a name completes however quickly its first letter follows the space', asyn
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
   await expect(editor(page).locator('a[href="#ledger"]')).toBeVisible()
   await editor(page).click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   for (let arrow = 0; arrow < (EVERY_VARIANT ? 20 : 5); arrow++) {
     await page.keyboard.type('web -> l')
     await expect(page.getByRole('option', { name: 'ledger' })).toBeVisible()

@@ -23,7 +23,7 @@ test('a link and the palette open the collapsed sections around their target, an
   await page.goto(read)
   await hydrated(page)
   await collapse(page)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: /^Search designs/ }).fill('Limits')
   await page.getByRole('group', { name: 'Headings' }).getByRole('option', { name: 'Limits' }).click()
   await expect(hidden(page)).toBeInViewport()
@@ -39,7 +39,7 @@ test('a search result and an open thread open the collapsed sections of an accep
 
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: /^Search designs/ }).fill('watchd')
   await page.getByRole('option').filter({ has: page.locator('mark', { hasText: 'watchdog' }) }).click()
   await expect(hidden(page)).toBeVisible()

@@ -118,7 +118,7 @@ test('a word that is composed slowly over a prompt is inserted once, and undone 
   }
   await method.send('Input.insertText', { text: '漢字' })
   await expect.poll(() => exportedText(page)).toBe('# Ledger\n\n## Summary\n\n漢字\n')
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(editor(page)).toHaveText(/Summary\s*What changes\?$/)
   await expect.poll(() => exportedText(page)).toBe(text)
 })

@@ -78,7 +78,7 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await expect(page.getByLabel('Why does it no longer apply?')).toBeFocused()
     await page.keyboard.type('They have one now.')
     await audit(page)
-    await page.keyboard.press('Control+Enter')
+    await page.keyboard.press('ControlOrMeta+Enter')
     await expect(button(decision(page), '1 retired')).toBeFocused()
     await decision(page).getByRole('link', { name: 'First decision' }).click()
     await expect(page.getByRole('region', { name: 'Risks' }).getByRole('listitem')).toHaveText([
@@ -104,14 +104,14 @@ async function sortPoints(page: Page): Promise<void> {
   const point = (words: string): Locator => dialog.getByRole('listitem').filter({ hasText: words })
   const typeAndSubmit = async (field: Locator, words: string): Promise<void> => {
     await expect(field).toBeFocused()
-    await page.keyboard.press('Control+Enter')
+    await page.keyboard.press('ControlOrMeta+Enter')
     await expect(field).toBeFocused()
     await page.keyboard.type(words)
   }
   await expect(dialog).toContainText(/Approved by Fay \(via command line\)\.\s*Tomas was asked and has not answered\./)
   await expect(dialog.getByRole('listitem').filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(['shorter'])
   await typeAndSubmit(dialog.getByLabel('What was decided, and why?'), SUMMARY)
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
   await expect(button(point('size limit'), 'Settled')).toBeFocused()
   await button(point('size limit'), 'Risk').click()
   await typeAndSubmit(dialog.getByLabel('The risk, in your words'), SIZE)
@@ -138,7 +138,7 @@ async function mergeAmidChanges(
   await button(point('restores a backup'), 'Risk').click()
   await point('restores a backup').getByLabel('The risk, in your words').fill('No restore was tried')
   await expect(button(dialog, 'Merge without Tomas')).toBeDisabled()
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
   await expect(dialog.getByRole('region', { name: 'Things left' })).toBeFocused()
   await asColleague('resolve', { thread: blocking, resolved: true })
   await expect(dialog.getByLabel('Another risk').last()).toHaveValue('No restore was tried')
@@ -154,7 +154,7 @@ async function mergeAmidChanges(
     await expect(button(point('old apps'), choice)).toHaveAttribute('aria-pressed', 'true')
   }
   await expect(button(dialog, 'Merge without Tomas')).toBeEnabled()
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
 }
 
 async function propose(
@@ -172,7 +172,7 @@ async function propose(
 async function askAsNewcomer(page: Page): Promise<void> {
   await page.goto('/')
   await hydrated(page)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   // The index follows a merge in the background.
   await expect(async () => {
     await page.getByRole('combobox', { name: /^Search designs/ }).fill('')

@@ -20,7 +20,7 @@ test('a drawn HTML table shows a thread and the matches of Find, which opens its
   await expect.poll(() => painted(page, 'open')).toEqual(['one replica'])
 
   await editor(page).focus()
-  await page.keyboard.press('Control+f')
+  await page.keyboard.press('ControlOrMeta+f')
   await page.keyboard.type('ledger')
   await expect.poll(() => painted(page, 'found')).toEqual(['ledger', 'ledger'])
   await expect(page.locator('.cm-diagram')).toHaveAttribute('data-marked', 'found')
@@ -56,7 +56,7 @@ test('a diagram can be commented on while reading, and the card tells its age in
 test('a picture can be commented on while reading, by keyboard and however small it is', { tag: '@prove' }, async ({ team }) => {
   const page = await openInEditor(team, 'Above.\n\n')
   await editor(page).focus()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await insertFiles(page, [{ name: 'a.png', width: 80, height: 60 }])
   await expect(editor(page).locator('img.cm-picture')).toBeVisible()
   await saved(page)
@@ -93,7 +93,7 @@ test('Escape while composing closes neither a form nor a dialog', async ({ team 
     await expect(field).toBeFocused()
     await expect(field).toHaveValue('a')
   }
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   const palette = page.getByRole('dialog', { name: 'Command palette' })
   await cancelComposition(palette.getByRole('combobox'))
   await page.keyboard.press('Escape')
@@ -126,7 +126,7 @@ async function openLongText(team: TestTeam): Promise<Page> {
 /** Writes in the open form and waits for the card. */
 async function post(page: Page, words: string): Promise<void> {
   await page.locator('#new-thread textarea').fill(words)
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
   await confirmed(page)
   await expect(card(page, words)).toBeVisible()
 }

@@ -126,7 +126,7 @@ async function openLongText (team: TestTeam): Promise<{ ann: Person, ben: Person
 /** Moves the caret to the start or end of the text. */
 async function moveCaret (page: Page, end: 'Home' | 'End'): Promise<void> {
   await page.locator('.cm-content[contenteditable="true"]').focus()
-  await page.keyboard.press(`Control+${end}`)
+  await page.keyboard.press(`ControlOrMeta+${end}`)
 }
 
 function avatar (page: Page, name: string): Locator {

@@ -43,7 +43,7 @@ test('Help opens from the menu, the palette and the shortcuts, and its links lan
       await expect(heading).toHaveText('Known limits')
     }
     await openLimits()
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.getByRole('combobox').fill('manual')
     await page.getByRole('option', { name: 'Help' }).click()
     await expect(heading).toHaveText('Using Quorum')

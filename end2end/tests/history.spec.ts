@@ -91,7 +91,7 @@ test('a selection shows who wrote it', { tag: '@prove' }, async ({ team }) => {
   await saved(bo.page)
   await expect(editor(ann.page)).toContainText('Bo was here.')
   await ann.page.locator('.cm-content[contenteditable="true"]').click()
-  await ann.page.keyboard.press('Control+End')
+  await ann.page.keyboard.press('ControlOrMeta+End')
   await ann.page.keyboard.press('Shift+Home')
   await ann.page.keyboard.press('Alt+F10')
   const bar = ann.page.getByRole('toolbar', { name: 'Selection' })
@@ -110,7 +110,7 @@ test('a selection shows who wrote it', { tag: '@prove' }, async ({ team }) => {
   await expect(editor(ann.page)).toBeFocused()
 
   // Select everything: several paragraphs by two authors.
-  await ann.page.keyboard.press('Control+a')
+  await ann.page.keyboard.press('ControlOrMeta+a')
   await bar.getByRole('button', { name: 'More' }).click()
   await bar.getByRole('menuitem', { name: 'Who wrote this' }).click()
   await expect(card.getByRole('listitem')).toHaveCount(2)

@@ -69,7 +69,7 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
 
   // The author sees everything in the editor, both comparison views and Home.
   await expectShownAsText(eve.page, `${page}/write`, '<script>hacked("script")</script>')
-  await eve.page.locator('.cm-line').getByText('a Markdown link').click({ modifiers: ['Control'] })
+  await eve.page.locator('.cm-line').getByText('a Markdown link').click({ modifiers: ['ControlOrMeta'] })
   await typeAtEnd(eve.page, '\nNothing happened.\n')
   await saved(eve.page)
   await expect(eve.page.locator('.diagram img, .diagram-error').first()).toBeVisible()

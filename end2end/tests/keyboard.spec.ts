@@ -37,7 +37,7 @@ test('the shortcut list shows how to leave the editor, and that shortcut works',
   await keyboard.tabTo(editor(page))
   await expect(editor(page)).toHaveAccessibleDescription(/press Escape, then Tab/)
   await expect(editor(page)).toHaveAttribute('aria-autocomplete')
-  await keyboard.keys('Control+End')
+  await keyboard.keys('ControlOrMeta+End')
   // Until Tab, the device is busy: the parser's 20 ms for an edit are over after its first step, and no idle time comes to finish it.
   await page.evaluate(() => {
     const [now, requestIdle] = [Date.now, requestIdleCallback]
@@ -105,7 +105,7 @@ async function write ({ page, keyboard }: Typist, text: string): Promise<void> {
     new MutationObserver(() => said.push(region.textContent)).observe(region, { childList: true, characterData: true, subtree: true })
   })
   await keyboard.tabTo(editor(page))
-  await keyboard.keys('Control+End')
+  await keyboard.keys('ControlOrMeta+End')
   await keyboard.type(text)
   await saved(page)
   await expect.poll(async () => await exportedText(page)).toContain(text.trim())
@@ -142,9 +142,9 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
   await page.waitForURL(/\/write\?typing=suggesting$/)
   await expect(page.locator('.cm-content[contenteditable="true"]')).toContainText('The ledger has one replica.')
   await keyboard.tabTo(editor(page))
-  await keyboard.keys('Control+End', 'Shift+Home')
+  await keyboard.keys('ControlOrMeta+End', 'Shift+Home')
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
-  await keyboard.keys('Control+Alt+m')
+  await keyboard.keys('ControlOrMeta+Alt+m')
   const composer = page.getByRole('form', { name: 'New comment' })
   const words = composer.getByLabel('Your comment')
   await expect(words).toBeFocused()
@@ -154,7 +154,7 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
   await keyboard.tabTo(words, 'Shift+Tab')
   await keyboard.type('What happens when it is lost?')
   await audit(page)
-  await keyboard.keys('Control+Enter')
+  await keyboard.keys('ControlOrMeta+Enter')
   await confirmed(page)
   // The focus moves from the form to the new thread.
   await expect(page.getByRole('article', { name: 'Blocking by Rita' })).toBeFocused()
@@ -171,7 +171,7 @@ async function submitReview ({ page, keyboard }: Typist, verdict: 'Approve' | 'R
   await keyboard.tabTo(form.getByLabel(/^Summary/))
   await keyboard.type(summary)
   await audit(page)
-  await keyboard.keys('Control+Enter')
+  await keyboard.keys('ControlOrMeta+Enter')
   await expect(form).toBeHidden()
   await expect(bar(page).getByRole('button', { name: /^You (approved|requested changes)/ })).toBeFocused()
   await keyboard.tabTo(page.locator('.bar-status'), 'Shift+Tab')

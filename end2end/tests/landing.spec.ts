@@ -100,7 +100,7 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
 
   const dialog = await openSendDialog(ann.page)
   await dialog.getByLabel('What do you want to know?').fill('Is one table enough?')
-  await ann.page.keyboard.press('Control+Enter')
+  await ann.page.keyboard.press('ControlOrMeta+Enter')
   await expect(dialog).toBeHidden()
   await open(rita.page, team, '')
   const note = (await rita.page.getByRole('region', { name: 'Request', exact: true }).boundingBox())!

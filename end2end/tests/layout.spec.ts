@@ -38,7 +38,7 @@ test('a wide table and a long formula fit on paper, and a list is copied with it
   await context.grantPermissions(['clipboard-read'])
   await page.locator('.prose ol').evaluate((list) => getSelection()?.selectAllChildren(list))
   await page.getByRole('button', { name: 'Comment', exact: true }).waitFor()
-  await page.keyboard.press('Control+c')
+  await page.keyboard.press('ControlOrMeta+c')
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('3. Stop\n4. Copy\n    - rows')
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))

@@ -291,7 +291,7 @@ const unsavedPanel = (page: Page): Locator => page.getByRole('region', { name: '
 async function createWithLine (page: Page, team: TestTeam, line: string): Promise<void> {
   await createDesign(page, team.slug, 'Kept')
   await page.locator('.cm-content[contenteditable="true"]').click()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type(line)
   // The page can also show "Saved" between two keys, so check the server's text.
   await expect.poll(() => exportedText(page)).toBe(line)
@@ -301,7 +301,7 @@ async function createWithLine (page: Page, team: TestTeam, line: string): Promis
 async function typeAtStart (page: Page, text: string): Promise<void> {
   await page.locator('.cm-content[contenteditable="true"]').click()
   // A new paragraph above the title.
-  for (const key of ['Control+Home', 'Enter', 'Enter', 'Control+Home']) await page.keyboard.press(key)
+  for (const key of ['ControlOrMeta+Home', 'Enter', 'Enter', 'ControlOrMeta+Home']) await page.keyboard.press(key)
   await page.keyboard.type(text)
 }
 

@@ -27,7 +27,7 @@ test('the palette finds designs and people, works offline and forgets its choice
   await test.step('a design is found by number, title or text and opened', async () => {
     await page.goto('/settings')
     await hydrated(page)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(palette.getByRole('combobox')).toBeFocused()
     await page.keyboard.type('D-1')
     await expect(selected(palette)).toHaveText(/^Ledger D-1/)
@@ -45,7 +45,7 @@ test('the palette finds designs and people, works offline and forgets its choice
     // The most recent choice comes first, also after a reload.
     await page.reload()
     await hydrated(page)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(palette.getByRole('group', { name: 'Recent' }).getByRole('option')).toHaveText([/^Ledger D-1/])
     await page.keyboard.type('zzzz')
     await expect(palette.getByRole('status').filter({ hasText: 'Nothing found for “zzzz”.' })).toBeVisible()
@@ -64,7 +64,7 @@ test('the palette finds designs and people, works offline and forgets its choice
   })
 
   await test.step('missing words are struck out, a correction can be undone, and the last row opens all results', async () => {
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('why is mnoey kept zzzz')
     await expect(selected(palette).locator('s')).toHaveText(['kept', 'zzzz'])
     await expect(palette.getByRole('option').first()).toHaveText('Showing results for money. Search for “mnoey”')
@@ -83,7 +83,7 @@ test('the palette finds designs and people, works offline and forgets its choice
     team.addMember('Zoë Zimmer')
     await page.goto('/')
     await hydrated(page)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('@zoe')
     await expect(selected(palette)).toHaveText(/^Zoë Zimmer/)
     await page.keyboard.press('Enter')
@@ -95,11 +95,11 @@ test('the palette finds designs and people, works offline and forgets its choice
     await page.goto('/')
     await hydrated(page)
     // Once loaded, the palette opens offline.
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(palette.getByRole('option').first()).toBeVisible()
     await page.keyboard.press('Escape')
     await page.context().setOffline(true)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('set')
     await expect(palette.getByRole('status').filter({ hasText: 'You are offline' })).toBeVisible()
     await expect(selected(palette)).toHaveText('Settings')
@@ -109,13 +109,13 @@ test('the palette finds designs and people, works offline and forgets its choice
   await test.step('signing out clears recent choices', async () => {
     await page.goto('/')
     await hydrated(page)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('settings')
     await expect(selected(palette)).toHaveText('Settings')
     await page.keyboard.press('Enter')
     await page.waitForURL('**/settings')
     expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('recent ')))).toHaveLength(1)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('log out')
     await expect(selected(palette)).toHaveText('Sign out')
     await page.keyboard.press('Enter')
@@ -130,7 +130,7 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
   await test.step('the palette jumps to headings in the rendered text and in the editor', async () => {
     await page.goto(`${proposal}/read`)
     await hydrated(page)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('#')
     await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
     await page.keyboard.type('fails')
@@ -140,7 +140,7 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
 
     await page.goto(`${proposal}/write`)
     await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').focus()
-    await press(page, 'Control+k', 'Control+k')
+    await press(page, 'ControlOrMeta+k', 'ControlOrMeta+k')
     await page.keyboard.type('#')
     await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
     await page.keyboard.press('ArrowUp')
@@ -152,8 +152,8 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
   })
 
   await test.step('in the editor the shortcut adds a link, and pressed twice opens the palette and keeps the caret', async () => {
-    await page.keyboard.press('Control+Home')
-    await press(page, 'End', 'Control+k', 'Control+k')
+    await page.keyboard.press('ControlOrMeta+Home')
+    await press(page, 'End', 'ControlOrMeta+k', 'ControlOrMeta+k')
     await expect(palette).toBeVisible()
     // Typing in the palette does not reach the text.
     await page.keyboard.type('nothing of this')
@@ -164,7 +164,7 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
     await expect(editor(page)).toBeFocused()
     await page.keyboard.type(' of money')
     await page.keyboard.press('Control+Shift+ArrowLeft')
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(palette).toBeHidden()
     await page.keyboard.type('example.com\n')
     await saved(page)
@@ -179,7 +179,7 @@ test('the palette runs the current page’s actions, even before it has loaded',
     await page.goto(`${proposal}/write`)
     await hydrated(page)
     await page.locator('.cm-content[contenteditable="true"]').waitFor()
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('end…')
     await expect(selected(palette)).toHaveText(/^End…/)
     await retype(page, 'sfr')
@@ -188,11 +188,11 @@ test('the palette runs the current page’s actions, even before it has loaded',
     const dialog = page.getByRole('dialog', { name: 'Send for review' })
     await expect(dialog).toBeVisible()
     // An open dialog must be closed first.
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await expect(palette).toBeHidden()
     await page.keyboard.press('Escape')
     await expect(dialog).toBeHidden()
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('history')
     await expect(palette.getByRole('option', { name: 'History More about this design' })).toBeVisible()
     await retype(page, '>new des')
@@ -202,7 +202,7 @@ test('the palette runs the current page’s actions, even before it has loaded',
     await expect(page.getByLabel('Title')).toBeFocused()
     await page.keyboard.press('Escape')
     await page.waitForURL(`**/teams/${team.slug}`)
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('>send for')
     await expect(palette.getByRole('option')).toHaveCount(0)
   })
@@ -211,7 +211,7 @@ test('the palette runs the current page’s actions, even before it has loaded',
     await page.goto('/settings')
     await hydrated(page)
     const release = await delayRequests(page, '**/pkg/*.js')
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.type('>dark')
     await page.keyboard.press('Enter')
     await expect(palette).toBeVisible()
@@ -236,13 +236,13 @@ test('the palette finds every action of the bar', { tag: '@prove' }, async ({ te
     await expect.soft(selected(palette), `the best result for “${name}”`).toHaveText(new RegExp(`^${name}`))
   }
   const run = async (name: string): Promise<void> => {
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     await find(name)
     await page.keyboard.press('Enter')
     await expect(palette).toBeHidden()
   }
 
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   const texts = ['Latest', 'Accepted text', 'Source', 'Architecture', 'History']
   for (const name of [...texts, 'Edit', 'Merge', 'Send again', 'Hold the text', 'Export as Markdown', 'Close…']) await find(name)
   await page.keyboard.press('Escape')
@@ -296,7 +296,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await press(page, '?', 'g', 'd')
   await expect(list).toBeHidden()
   expect(new URL(page.url()).pathname).toBe('/')
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(palette.getByRole('combobox')).toBeFocused()
   await page.keyboard.type('shortcuts')
   await expect(selected(palette)).toContainText('shortcuts')
@@ -311,7 +311,7 @@ test('page shortcuts are turned off with the others', { tag: '@prove' }, async (
   await page.getByRole('button', { name: 'Comment on the whole text' }).click()
   const composer = page.getByRole('form', { name: 'New comment' })
   await composer.getByLabel('Your comment').fill('Why?')
-  await page.keyboard.press('Control+Enter')
+  await page.keyboard.press('ControlOrMeta+Enter')
   const thread = page.locator('.thread')
   await expect(thread).toContainText('Why?')
   await page.reload()
@@ -323,7 +323,7 @@ test('page shortcuts are turned off with the others', { tag: '@prove' }, async (
   await hydrated(page)
   await press(page, ']')
   // Keys are handled in order, and closing the palette restores the focus.
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(palette.getByRole('combobox')).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(palette).toBeHidden()
@@ -338,7 +338,7 @@ test('the palette works on desktop and phone', { tag: '@prove' }, async ({ team 
     await hydrated(page)
     for (const width of WIDTHS) {
       await page.setViewportSize({ width, height: 800 })
-      await page.keyboard.press('Control+k')
+      await page.keyboard.press('ControlOrMeta+k')
       for (const typed of ['', 'le', 'zzzz', '#', '@']) {
         await retype(page, typed)
         await expect(palette).not.toHaveAttribute('aria-busy', 'true')
@@ -383,7 +383,7 @@ const selected = (palette: Locator): Locator => palette.getByRole('option', { se
 
 /** Replaces the query. */
 async function retype (page: Page, text: string): Promise<void> {
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Backspace')
   await page.keyboard.type(text)
 }

@@ -45,7 +45,7 @@ test('a passage link still works after the passage and the text around it change
 
   await chooseMode(page, 'Edit')
   await typeAtEnd(page, '')
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.press('End')
   await page.keyboard.type('\n\nOne more paragraph.')
   await saved(page)
@@ -53,7 +53,7 @@ test('a passage link still works after the passage and the text around it change
   await visitor.page.goto(link)
   await expect.poll(() => linkedPassage(visitor.page)).toBe('to the letter')
 
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('# Something else\n')
   await saved(page)
   await visitor.page.goto('about:blank')

@@ -19,7 +19,7 @@ test('a pasted picture uploads while people keep typing, then appears for everyo
   await expect(editor(page).getByRole('progressbar', { name: 'Uploading a plan.png' })).toBeVisible()
   await audit(page)
   await (await writable(ben.page)).click()
-  await ben.page.keyboard.press('Control+Home')
+  await ben.page.keyboard.press('ControlOrMeta+Home')
   await ben.page.keyboard.type('From Ben. ')
   await expect.poll(() => savedText(page)).toBe('From Ben. See this:\n\n')
   release()
@@ -42,7 +42,7 @@ test('pictures are pasted, dropped and chosen', async ({ team }) => {
     release()
     await expect(editor(page).locator('.cm-upload')).toHaveCount(0)
     expect(await savedText(page)).toMatch(/^Before !\[a\]\(.*\)and after$/)
-    await page.keyboard.press('Control+z')
+    await page.keyboard.press('ControlOrMeta+z')
     expect(await savedText(page)).toBe('Before and after')
   })
 
@@ -192,7 +192,7 @@ test('a picture added while suggesting is only a suggestion', async ({ team }) =
   await typeAtEnd(page, 'See ')
   await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
   await page.keyboard.type(' there')
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await expect.poll(() => naturalWidth(editor(page).locator('img.cm-picture'))).toBe(900)
   await expect(page.getByRole('region', { name: 'Comments' })).toContainText('/pictures/')
   await dropFile(editor(page).locator('img.cm-picture'), 'b.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="30" height="20"/>')
@@ -316,7 +316,7 @@ test('a picture in Edit and Suggest is an object with a bar', async ({ team }) =
     await expect(picture).toHaveAttribute('data-selected')
     await page.keyboard.press('Backspace')
     expect(await savedText(page)).toMatch(/^Above\.\n+Below\.$/)
-    await page.keyboard.press('Control+z')
+    await page.keyboard.press('ControlOrMeta+z')
     await expect(picture).toBeVisible()
   })
 
@@ -350,7 +350,7 @@ async function openNewDesign (team: TestTeam): Promise<Page> {
 /** Empties the text and leaves the caret in it. */
 async function clear (page: Page): Promise<void> {
   await page.locator('.cm-content[contenteditable="true"]').focus()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await expect.poll(() => savedText(page)).toBe('')
 }

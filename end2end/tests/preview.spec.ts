@@ -43,7 +43,7 @@ test('markers stay hidden around the caret, and the text does not move', async (
   await test.step('text under the pointer does not move when it is clicked', async () => {
     await openText(team, ann, '## The second heading\n\nSome **bold** words.\n')
     await editor(page).click()
-    await page.keyboard.press('Control+End')
+    await page.keyboard.press('ControlOrMeta+End')
     const bold = await centreOf(page, 'bold')
     await page.mouse.move(bold.x, bold.y)
     await page.mouse.down()
@@ -65,7 +65,7 @@ test('markers stay hidden around the caret, and the text does not move', async (
     const [above, goals, below] = await places() as [number, number, number]
     expect(below - goals).toBeLessThan(0.8 * (goals - above))
     await editor(page).focus()
-    await page.keyboard.press('Control+Home')
+    await page.keyboard.press('ControlOrMeta+Home')
     for (const there of ['Above.', '', 'Goals', '', 'Below.']) {
       await expect.poll(() => lineAtCaret(page)).toBe(there)
       // Too small to be visible.
@@ -77,7 +77,7 @@ test('markers stay hidden around the caret, and the text does not move', async (
   await test.step('typing at either end of a line lands outside inline marks and after list and heading markers', async () => {
     await openText(team, ann, 'So **bold**\n\nSee [it](https://example.com)\n\n- [ ] task\n\n## Goals\n')
     await editor(page).focus()
-    await page.keyboard.press('Control+Home')
+    await page.keyboard.press('ControlOrMeta+Home')
     for (let line = 0; line < 4; line++) {
       await page.keyboard.press('End')
       await page.keyboard.type('.')
@@ -134,7 +134,7 @@ test('a table renders its cells, and a click puts the caret at the clicked lette
   await page.mouse.click(three.x, three.y)
   await page.keyboard.up('Shift')
   await expect.poll(() => selectedText(page)).toMatch(/^Above\.[^]*two\s+\*?th?r?$/)
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await expect(table).toBeVisible()
 
   const two = await centreOf(page, 'two')

@@ -89,7 +89,7 @@ test('the next page load removes the copy, the drafts and the recent choices of 
   for (const [at, word] of ['Ledger', 'Zanzibar'].entries()) {
     await bo.page.goto(`/teams/${team.slug}/designs/${at + 1}`)
     await hydrated(bo.page)
-    await bo.page.keyboard.press('Control+k')
+    await bo.page.keyboard.press('ControlOrMeta+k')
     await bo.page.keyboard.type(word)
     await bo.page.getByRole('dialog').getByRole('option', { name: new RegExp(`${word}.*D-${at + 1}`) }).first().click()
     await bo.page.goto(writeUrl(team, designs[at]!))

@@ -56,7 +56,7 @@ test('comments, changes and "Saved" are announced, and each is reached from its 
     await reader.activate(/^button: Merge$/)
     await reader.isAt(/^textbox: What was decided/)
     await reader.activate(/^button: Settle the rest/)
-    await page.keyboard.press('Control+Enter')
+    await page.keyboard.press('ControlOrMeta+Enter')
     await reader.hears(/^D-2 Idempotency keys/)
   })
 

@@ -211,7 +211,7 @@ test('where the margin outlasts the text, a form moves no text and a failed comm
   }
   await extendTitle('plans')
   await cutRequests(page, /threads\/start/)
-  await hands.press('Control+Enter')
+  await hands.press('ControlOrMeta+Enter')
   await hands.screen.expectSeen(page.locator('.thread.failed'))
   await extendTitle('storage')
   await hands.screen.expectSeen(page.locator('.thread.failed'))

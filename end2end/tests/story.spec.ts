@@ -237,7 +237,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await rita.answer(TWO, 'Satisfied')
     await rita.answer(LENGTH, 'Not yet')
     await rita.type('Two weeks are enough.')
-    await rita.press('Control+Enter', { moves: true })
+    await rita.press('ControlOrMeta+Enter', { moves: true })
     await rita.finishList('Request changes')
   })
 
@@ -326,7 +326,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await expect(vera.page.getByRole('region', { name: 'Why?' })).toContainText(new RegExp(`Changed for a comment.*${REMINDER}`, 's'))
     await vera.open(`/teams/${team.slug}`)
     await expect(vera.page.getByRole('main')).toContainText('A trial lasts ten days.')
-    await vera.page.keyboard.press('Control+k')
+    await vera.page.keyboard.press('ControlOrMeta+k')
     await vera.page.keyboard.type('how many days does a trial last')
     await expect(vera.page.getByRole('option', { selected: true })).toHaveText(/^Trials(?!.*fourteen).*ten days/)
   })

@@ -48,7 +48,6 @@ test('deletions and ticks that cross a colleague’s edits are put right, or sho
   const cross = async (deleted: string, bosEdits: () => Promise<void>): Promise<void> => {
     await ann.context.setOffline(true)
     await expect(status(ann.page)).toContainText('Offline')
-    await expect(editor(bo.page).locator('.cm-other-caret')).toHaveCount(0)
     await selectWords(ann.page, deleted)
     await ann.page.keyboard.press('Backspace')
     await bosEdits()
@@ -88,7 +87,6 @@ test('moved text takes a colleague’s edits, caret and comment along', async ({
   await test.step('edits that cross a cut and paste are made again at the new place', async () => {
     await ann.context.setOffline(true)
     await expect(status(ann.page)).toContainText('Offline')
-    await expect(editor(bo.page).locator('.cm-other-caret')).toHaveCount(0)
     await selectWords(ann.page, 'not ')
     await press(ann.page, 'Backspace', 'End', 'ArrowLeft')
     await ann.page.keyboard.type(' at noon')

@@ -8,7 +8,7 @@ const MINUTES = Number(process.env.QUORUM_TYPIST_MINUTES ?? 1)
 const SEED = Number(process.env.QUORUM_SEED ?? 1)
 
 const MARKERS = ['- ', '1. ', '3. ', '- [ ] ', '> ', '## ']
-const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace', 'Control+Backspace', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Delete', 'Home', 'End', 'Control+b', 'Control+i', 'Control+z', 'Control+y']
+const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace', 'Control+Backspace', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Delete', 'Home', 'End', 'ControlOrMeta+b', 'ControlOrMeta+i', 'ControlOrMeta+z', 'Control+y']
 
 /** Each typist has their own set of letters. */
 interface Typist { page: Page, letters: string }
@@ -33,7 +33,7 @@ async function playRound (typists: Pair, seed: number): Promise<void> {
   for (const { page } of typists) await page.reload()
   await convergedText(typists)
   await editor(typists[0].page).focus()
-  for (const key of ['Control+a', 'Backspace', 'a']) await typists[0].page.keyboard.press(key)
+  for (const key of ['ControlOrMeta+a', 'Backspace', 'a']) await typists[0].page.keyboard.press(key)
   for (let turn = 0; turn < 10; turn++) {
     await convergedText(typists)
     const typist = pick(typists)
@@ -72,7 +72,7 @@ async function randomAction ({ page, letters }: Typist, pick: <T>(some: T[]) => 
 
 async function undoAndRedo ({ page, letters }: Typist, text: string): Promise<void> {
   const others = (text: string): number => [...text].filter((letter) => /[a-eP-T]/.test(letter) && !letters.includes(letter)).length
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   const undone = await editorText(page)
   expect(others(undone), JSON.stringify([text, undone])).toBeGreaterThanOrEqual(others(text))
   if (undone === text) return

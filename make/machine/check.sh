@@ -49,6 +49,15 @@ check_rust() {
     check_version Rust "$found" "$OLDEST_RUST" "$remedy"
 }
 
+# Homebrew's Rust lacks the linker for WebAssembly, which the build would notice only at its end.
+check_wasm_linker() {
+    local sysroot
+    [ "$system" = macos ] && sysroot=$(RUSTUP_AUTO_INSTALL=0 rustc --print sysroot 2>/dev/null) || return 0
+    ! ls "$sysroot"/lib/rustlib/*/bin/rust-lld >/dev/null 2>&1 || return 0
+    problem "The Rust in $sysroot has no rust-lld, which links the pages. Homebrew's Rust lacks it." \
+        "brew uninstall rust && curl --proto '=https' -sSf https://sh.rustup.rs | sh    # then open a new terminal"
+}
+
 check_node() {
     # Debian 12 and Ubuntu 24.04 package version 18.
     local remedy='nvm install --lts    # https://nodejs.org/en/download shows how to get nvm'
@@ -129,6 +138,14 @@ memory_bytes() {
     else
         { echo $(($(getconf _PHYS_PAGES) * $(getconf PAGESIZE))) && grep -sv max /sys/fs/cgroup/memory.max; } | sort -n | sed -n 1p
     fi
+}
+
+# Prints how many compilers each of the two builds may run. Docker Desktop has all of a laptop's cores, but only half of its memory.
+build_jobs() {
+    local cores jobs
+    cores=$(getconf _NPROCESSORS_ONLN) jobs=$(($(memory_bytes) / 2000000000 - 1))
+    [ $jobs -le "$cores" ] || jobs=$cores
+    echo $((jobs < 1 ? 1 : jobs))
 }
 
 # Only warns, because swap or a shared target folder can make up for either.

@@ -42,6 +42,44 @@ test('make run names a port that is in use and an old PostgreSQL, and warns of l
   assert.doesNotMatch(withOwnDatabase, /PostgreSQL|first build/)
 })
 
+test('on a Mac, a Rust without rust-lld is named before the build', (context) => {
+  const rustc = 'case $1 in --version) echo rustc 1.100.0 ;; *) echo "$(dirname "$0")/../rust" ;; esac'
+  const said = (more) => machine(context, { ...MAC, ...TOOLS, rustc, ...more }).run('make run PORT=http').stderr
+  assert.match(said({}), /has no rust-lld.*\n +brew uninstall rust && curl/)
+  assert.doesNotMatch(said({ 'rust/lib/rustlib/aarch64-apple-darwin/bin/rust-lld': '' }), /rust-lld/)
+})
+
+test('the jobs of a build fit the memory and the cores', (context) => {
+  const { run } = machine(context, { ...MAC, getconf: 'echo 10', sysctl: 'echo "$BYTES"' })
+  const jobs = (gigabytes) =>
+    run('source make/machine/install.sh; source make/machine/check.sh; build_jobs', { BYTES: `${gigabytes * 2 ** 30}` })
+  assert.deepEqual(
+    [1, 4, 6, 8, 64].map((gigabytes) => Number(jobs(gigabytes).stdout)),
+    [1, 1, 2, 3, 10],
+  )
+})
+
+test('browser tests press Command where a Mac has it for Control', () => {
+  const files = ['tests', 'fixtures'].flatMap((folder) =>
+    fs.readdirSync(`${ROOT}/end2end/${folder}`, { recursive: true }).map((name) => `end2end/${folder}/${name}`),
+  )
+  // A Mac moves by words with Option and redoes with Shift, so only the tests that need Linux may press those keys.
+  const keysOf = (text) => (text.includes('@main') ? /['`]Control['+].*/ : /['`]Control(?!\+((Shift\+)?Arrow|Backspace|y'))['+].*/)
+  for (const file of files.filter((name) => name.endsWith('.ts'))) {
+    const text = fs.readFileSync(`${ROOT}/${file}`, 'utf8')
+    assert.equal(keysOf(file.includes('/fixtures/') ? '@main' : text).exec(text)?.[0], undefined, file)
+  }
+})
+
+test('no profile strips procedural macros, which macOS 27 could not load', () => {
+  for (const [file, profile] of [
+    ['Cargo.toml', 'release'],
+    ['.cargo/config.toml', 'dev'],
+  ]) {
+    assert.ok(fs.readFileSync(`${ROOT}/${file}`, 'utf8').includes(`[profile.${profile}.build-override]\nstrip = "none"`), file)
+  }
+})
+
 test('make format needs no browser, database or server', (context) => {
   const { run, bin, checkout } = machine(context, { ...LINUX, ...TOOLS, dnf: '' })
   fs.mkdirSync(`${checkout}/end2end/node_modules/.bin`, { recursive: true })
