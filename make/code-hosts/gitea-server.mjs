@@ -17,6 +17,9 @@ HTTP_PORT = ${port}
 ROOT_URL = http://127.0.0.1:${port}/
 DISABLE_SSH = true
 OFFLINE_MODE = true
+ENABLE_GZIP = true
+[git]
+MAX_GIT_DIFF_LINES = 100000
 [database]
 DB_TYPE = sqlite3
 [security]
@@ -49,7 +52,7 @@ export async function startGitea() {
   const [binary, config, url] = [`${folder}/gitea`, `${folder}/app.ini`, `http://127.0.0.1:${port}`]
   // Gitea refuses to run as root, and another user may not be able to enter the checkout.
   const user = process.getuid() === 0 ? { uid: NOBODY, gid: NOBODY } : {}
-  fs.copyFileSync('target/code-hosts/tools/bin/gitea', binary)
+  fs.copyFileSync(new URL('../../target/code-hosts/tools/bin/gitea', import.meta.url), binary)
   fs.writeFileSync(config, settings(folder, port))
   for (const path of user.uid ? [folder, config] : []) fs.chownSync(path, NOBODY, NOBODY)
   const options = { ...user, cwd: folder, env: { HOME: folder, PATH: process.env.PATH } }
@@ -77,5 +80,5 @@ export async function startGitea() {
     assert(response.ok, `${method} ${path}: ${response.status} ${text}`)
     return text && JSON.parse(text)
   }
-  return { url, send, call }
+  return { url, send, call, password: PASSWORD.replaceAll(' ', '-') }
 }

@@ -3,8 +3,10 @@
 # binary and its site (`make release` builds both). Prints medians and 95th percentiles in ms.
 # `run.sh review` times only the gestures of a review. For those, DESIGN names a Markdown file by its absolute path, to use in place of a
 # generated text, and TRACES a folder for Chromium's profile of each gesture. BASELINE names another release's binary, which is timed first.
+# `run.sh beside` opens the same review in Quorum and in Gitea, which it fetches with micromamba.
 source "$(dirname "$0")/../../../make/lib.sh"
 bash make/needs.sh tests browser
+case ${1:-beside} in beside*) bash make/tools.sh code-hosts ;; esac
 use_postgres
 if [ -z "${DATABASE_URL:-}" ]; then
     DATABASE_URL=$(bash make/database.sh start bench)

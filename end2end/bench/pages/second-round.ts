@@ -4,7 +4,7 @@ import type { Person, TestTeam } from '../../fixtures/quorum.ts'
 import { call, longText } from './common.ts'
 
 const COMMENTS = 60
-const QUESTION = 'Does this **also** hold while a zone is down, and who is told?'
+export const QUESTION = 'Does this **also** hold while a zone is down, and who is told?'
 
 export interface SecondRound {
   address: string
@@ -26,9 +26,18 @@ function passagesOf(text: string, count: number): string[] {
   return unique.filter((_, index) => Math.floor((index * count) / unique.length) !== Math.floor(((index - 1) * count) / unique.length))
 }
 
-function designText(): string {
+export function designText(): string {
   const file = process.env.DESIGN
   return file ? readFileSync(file, 'utf8') : longText(150).replace(/The ledger/g, (_, offset) => `Ledger ${offset}`)
+}
+
+/** Returns the passages of a first review's comments, evenly spread over the text. */
+export function commentedPassages(text: string, comments: number): { quote: string; index: number }[] {
+  const passages = [...text.matchAll(/<!--.*?-->|```.*?```|\b([a-z]+ [a-z]+ [a-z]+)\b/gs)].filter(([, words]) => words)
+  return Array.from({ length: comments }, (_, count) => {
+    const { 0: quote, index } = passages[Math.floor((count * passages.length) / comments)]!
+    return { quote, index }
+  })
 }
 
 /** Sends the same text for its first review, spreads comments over the text, and returns the design's address. */
@@ -37,9 +46,7 @@ export async function firstRound(team: TestTeam, author: Person, reviewer: Perso
   const { number, proposal } = await api.createDesign(`${comments} comments`, text)
   await api.send(proposal, reviewer.email)
   const { seq } = await call<{ seq: number }>(team, author, 'proposals/read', { proposal: proposal.id, side: 'live' })
-  const passages = [...text.matchAll(/<!--.*?-->|```.*?```|\b([a-z]+ [a-z]+ [a-z]+)\b/gs)].filter(([, words]) => words)
-  for (let count = 0; count < comments; count++) {
-    const { 0: quote, index } = passages[Math.floor((count * passages.length) / comments)]!
+  for (const { quote, index } of commentedPassages(text, comments)) {
     const place = { offsets: { seq, from: index, to: index + quote.length } }
     await call(team, author, 'threads/start', { thread: { proposal: proposal.id, place, quote, kind: 'question', body: QUESTION } })
   }
