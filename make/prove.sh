@@ -94,7 +94,10 @@ install_client() {
     local folder code=0
     folder=$(mktemp -d)
     (cd "$folder" && cargo install --locked --git "file://$root" --rev "$(git -C "$root" rev-parse HEAD)" --root . quorum-client) &&
-        QUORUM_CLIENT=$folder/bin/quorum make browser ONLY=agents TIMES=1 || code=$?
+        QUORUM_CLIENT=$folder/bin/quorum make browser ONLY=agents TIMES=1 &&
+        DATABASE_URL=$(bash make/database.sh start round fast) PORT=$(free_port) \
+            bash make/package/round.sh "$folder/bin/quorum" "${QUORUM_BINARY:-$root/target/debug/quorum}" || code=$?
+    bash make/database.sh drop round
     rm -rf "$folder"
     return "$code"
 }
@@ -126,6 +129,7 @@ corpus designs CORPUS_DESIGNS --test render --test service
 corpus prettier CORPUS_DESIGNS --test service
 prove released released
 prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
+prove restructuring env QUORUM_GAMES="${QUORUM_GAMES:-$((30 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=restructuring TIMES=1
 prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((20 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
 prove upgrades bash make/releases/upgrade.sh
 prove operations operations

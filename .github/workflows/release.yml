@@ -54,8 +54,53 @@ jobs:
       # The runner's conda, which fetches the programs that Debian lacks, must be on root's path.
       - run: sudo env "PATH=$PATH:$CONDA/bin" make operations QUORUM=target/package/quorum
 
+  client:
+    needs: build
+    strategy:
+      matrix:
+        include:
+          - { system: macos-arm64, runner: macos-15 }
+          - { system: windows-amd64, runner: windows-2025 }
+    runs-on: ${{ matrix.runner }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install
+      - run: bash make/package/client.sh ${{ matrix.system }}
+      - name: Play an agent's round against a server that is built here
+        if: runner.os == 'macOS'
+        run: |
+          brew install postgresql@18
+          cargo build --locked --package server
+          DATABASE_URL=$(bash make/database.sh start round fast) bash make/package/round.sh "$PWD/target/release/quorum" "$PWD/target/debug/quorum"
+      - if: runner.os == 'Windows'
+        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: quorum-amd64
+          path: target/linux/
+      - name: Play an agent's round against the Debian package in WSL
+        if: runner.os == 'Windows'
+        env:
+          # Git's Bash would turn Linux paths in arguments into Windows paths.
+          MSYS2_ARG_CONV_EXCL: "*"
+        run: |
+          wsl --install Debian --no-launch
+          wsl -d Debian -u root -e sh -c 'apt-get update -qq && apt-get install -y -qq postgresql && service postgresql start'
+          wsl -d Debian -u root -e sh -c 'apt-get install -y -qq ./target/linux/quorum_*.deb'
+          bash make/package/round.sh "$PWD/target/release/quorum.exe" wsl -d Debian -u quorum -e quorum
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: quorum-${{ matrix.system }}
+          path: target/package/files/
+          if-no-files-found: error
+
   publish:
-    needs: [build, operations]
+    needs: [build, operations, client]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -13,7 +13,15 @@ struct Cli {
     command: Command,
 }
 
+/// As much as the main thread has on Linux and macOS. On Windows it has an eighth of that.
+const STACK_BYTES: usize = 8 << 20;
+
+fn main() -> ExitCode {
+    let thread = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(run).expect("a thread starts");
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
 #[tokio::main(flavor = "current_thread")]
-async fn main() -> ExitCode {
+async fn run() -> ExitCode {
     cli::run(Cli::parse().command, Cli::command).await
 }

@@ -173,7 +173,9 @@ fn lock(folder: &Path) -> std::io::Result<File> {
     if fs::symlink_metadata(&ignore).is_err() {
         fs::write(&ignore, "*\n")?;
     }
-    let file = File::open(ignore)?;
+    // On Windows, git could not read a file that is locked.
+    let file =
+        if cfg!(windows) { File::options().append(true).read(true).create(true).open(folder.join("lock")) } else { File::open(ignore) }?;
     file.lock()?;
     Ok(file)
 }

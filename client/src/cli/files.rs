@@ -1,6 +1,6 @@
 //! The files of a design as one text. Their byte order marks and line ends are no part of it, and are kept when they are written.
 
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
 use model::source::ImportedFile;
@@ -175,7 +175,8 @@ fn carry(from: &str, to: &str, bytes: &[usize]) -> Vec<usize> {
 /// Returns where a linked file is. A checkout can come from anybody, so the path may lead neither out of it nor into `.git`.
 pub fn locate(root: &Path, path: &Path) -> Result<PathBuf> {
     let location = resolve(&root.join(path))?;
-    let is_ours = |path: &Path| path.components().all(|part| part != Component::Normal(".git".as_ref()));
+    // The file systems of macOS and Windows ignore case.
+    let is_ours = |path: &Path| path.iter().all(|part| !part.eq_ignore_ascii_case(".git"));
     if !location.strip_prefix(root).is_ok_and(is_ours) {
         return Err(Error::usage(format!("{} is outside the checkout at {}.", path.display(), root.display())));
     }

@@ -15,7 +15,7 @@ use self::connect::ConnectLines;
 use crate::backend;
 use crate::components::{
     Badge, Call, CallForm, Field, FormDialog, FormError, Notice, OneTimeSecret, Prompt, Question, Refetchable, SettingGroup, SettingItem,
-    Timestamp, Tone, field_errors, item_list, section_view,
+    SettingRow, Timestamp, Tone, field_errors, item_list, section_view,
 };
 
 /// The tokens, the user's teams, and whether the tokens wait for a company sign-in.
@@ -49,6 +49,23 @@ fn render(data: Refetchable<Tokens>, prompt: Prompt) -> AnyView {
         <SettingGroup id="tokens" title="API tokens" about action>
             {are_asleep.then(|| view! { <Notice tone=Tone::Warning>{paused}</Notice> })}
             {list}
+        </SettingGroup>
+        {client_group()}
+    }
+    .into_any()
+}
+
+fn client_group() -> AnyView {
+    // Only a release knows the repository that it was built in.
+    let download = option_env!("SOURCE_URL").filter(|url| !url.is_empty()).map(|url| {
+        view! { <a class="button" href=format!("{url}/releases/tag/v{}", env!("CARGO_PKG_VERSION")) rel="external">"Download"</a> }
+    });
+    view! {
+        <SettingGroup id="client" title="Command line">
+            <SettingRow label="The program quorum" detail="It runs on Linux, macOS and Windows, and takes a local file through its review.">
+                {download}
+                <a class="button" href="/help/agents#install-the-client">"How to get it"</a>
+            </SettingRow>
         </SettingGroup>
     }
     .into_any()
