@@ -73,7 +73,8 @@ pub fn started(threads: &[Posted]) -> String {
 
 /// `done` says what a new reply did.
 pub fn replied(done: &str, Posted { id, repeated }: &Posted) -> String {
-    if *repeated { format!("Posted before as reply {id}, so nothing was added.") } else { format!("{done} It is reply {id}.") }
+    let done = if *repeated { "Posted before, so nothing was added." } else { done };
+    format!("{done} To take the reply back, give “withdraw” the id {id}.")
 }
 
 pub fn names(people: &[Person]) -> String {
@@ -117,7 +118,8 @@ pub fn design_gate(name: &Name, gate: &DesignGate) -> String {
     let (DesignGate { title, passes, why, proposals, .. }, state) = (gate, gate.state());
     let (word, design) = (if *passes { "Go on" } else { "Wait" }, Name { part: None, ..name.clone() });
     let open = proposals.iter().map(|open| format!("  P-{} “{}” is open. {}", open.number, open.title, missing(&open.gate)));
-    [format!("{word}: {design} “{title}” is {state}. {why}")].into_iter().chain(open).collect::<Vec<_>>().join("\n")
+    let state = if why.contains(state) { String::new() } else { format!(" is {state}") };
+    [format!("{word}: {design} “{title}”{state}. {why}")].into_iter().chain(open).collect::<Vec<_>>().join("\n")
 }
 
 pub fn home(server: &str, rows: &[HomeRow]) -> String {
@@ -169,7 +171,7 @@ mod tests {
         });
         assert_eq!(
             design_gate(&"payments/D-12".parse().unwrap(), &from_value(gate).unwrap()),
-            "Go on: payments/D-12 “Ledger” is accepted. Version 2 is accepted and current.\n  P-3 “Faster” is open. One approval is missing."
+            "Go on: payments/D-12 “Ledger”. Version 2 is accepted and current.\n  P-3 “Faster” is open. One approval is missing."
         );
     }
 

@@ -43,6 +43,15 @@ is_confined() {
 }
 check "the units verify, and the server runs confined as the user quorum" is_confined
 
+start_reports_failure() {
+    inside sh -c "cp $settings /tmp/settings && echo QUORUM_LISTEN=nowhere >>$settings"
+    equal "$(inside systemctl restart quorum 2>/dev/null && echo started || echo failed)" failed
+    inside sh -c "cat /tmp/settings >$settings"
+    inside systemctl restart quorum
+    inside curl --fail http://127.0.0.1:3000/readyz
+}
+check "systemctl fails when Quorum does, and otherwise returns when it serves" start_reports_failure
+
 shell_has_settings() {
     as_quorum sh -c 'echo four unrelated words here | quorum account create --email ada@example.org --name Ada --password-file -'
     as_quorum quorum team create --slug payments --name Payments --admin ada@example.org

@@ -28,6 +28,7 @@ mod serve;
 mod settings;
 mod sign_in;
 mod source_lines;
+mod systemd;
 mod team;
 mod token;
 mod traces;
@@ -81,7 +82,7 @@ enum Command {
     /// Set up company sign-in through OpenID Connect
     #[command(subcommand)]
     Provider(provider::ProviderCommand),
-    /// Choose who may sign in with a password
+    /// Choose who may sign in with a password, and whether a second factor is required
     #[command(subcommand)]
     SignIn(sign_in::SignInCommand),
     /// Create, rename, archive and delete teams, and manage their members
@@ -170,7 +171,7 @@ fn start(cli: &Cli) -> Result<Option<traces::Traces>, ConfigError> {
     if !invalid.is_empty() {
         return Err(ConfigError(invalid.join("\n")));
     }
-    let traces = log::start(&cli.log)?;
+    let traces = log::start(&cli.log, matches!(cli.command, Command::Serve(_)))?;
     // Only a warning, so that an older version still starts with a newer version's settings.
     for unknown in &cli.findings.unknown {
         tracing::warn!("{}", unknown.message);

@@ -2,7 +2,11 @@
 
 use std::io::{IsTerminal, stderr};
 
+use tracing::{Event, Subscriber};
+use tracing_subscriber::fmt::format::Writer;
+use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::layer::SubscriberExt;
+use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, fmt, registry};
 
@@ -39,13 +43,28 @@ pub fn filter(log: &LogConfig) -> Result<EnvFilter, ConfigError> {
         .map_err(|error| ConfigError(format!("QUORUM_LOG is invalid ({error}). Use a filter such as info or info,server=debug.")))
 }
 
+/// The log of a command, which a person reads. Security events are left out, because the server logs those of commands.
+struct Messages;
+
+impl<S: Subscriber + for<'a> LookupSpan<'a>, N: for<'a> FormatFields<'a> + 'static> FormatEvent<S, N> for Messages {
+    fn format_event(&self, context: &FmtContext<'_, S, N>, mut writer: Writer<'_>, event: &Event<'_>) -> std::fmt::Result {
+        if event.metadata().target() == "security" {
+            return Ok(());
+        }
+        write!(writer, "quorum: ")?;
+        context.format_fields(writer.by_ref(), event)?;
+        writeln!(writer)
+    }
+}
+
 /// Starts logging. Returns the trace exporter, if any, which must be finished before exit.
-pub fn start(log: &LogConfig) -> Result<Option<Traces>, ConfigError> {
+pub fn start(log: &LogConfig, is_server: bool) -> Result<Option<Traces>, ConfigError> {
     let filter = filter(log)?;
     let traces = log.otlp_endpoint.as_ref().map(Traces::start).transpose()?;
     let lines = fmt::layer().with_writer(|| LogWriter).with_ansi(stderr().is_terminal());
     let lines = match log.log_format {
-        LogFormat::Text => lines.compact().boxed(),
+        LogFormat::Text if is_server => lines.compact().boxed(),
+        LogFormat::Text => lines.event_format(Messages).boxed(),
         LogFormat::Json => lines.json().flatten_event(true).boxed(),
     };
     // A second call, as in tests, keeps the first subscriber.

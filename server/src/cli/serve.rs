@@ -17,7 +17,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::io::print;
-use super::{CliError, database};
+use super::{CliError, database, systemd};
 use crate::config::{ConfigError, DatabaseConfig, ServeConfig};
 use crate::web::assets::Site;
 use crate::web::metrics;
@@ -119,6 +119,7 @@ async fn serve(state: AppState, listener: TcpListener, notice: Duration, grace: 
     });
     let serving = axum::serve(listener, app).with_graceful_shutdown(closing.clone().cancelled_owned()).into_future();
     let serving = tokio::spawn(serving);
+    systemd::notify_ready();
 
     let interrupted = signals.next().await == SignalKind::interrupt();
     draining.cancel();

@@ -10,8 +10,7 @@ use service::Integrations;
 #[command(next_help_heading = "Integrations (webhooks, chat and code hosts)")]
 pub struct IntegrationsConfig {
     /// Key that encrypts the secrets of teams' integrations. Create one with `openssl rand -hex 32`, and keep a copy, because backups do
-    /// not
-    /// contain it. To replace the key, give the new key and the old one: `NEW,OLD`
+    /// not contain it. To replace the key, give the new key and the old one: `NEW,OLD`
     #[arg(long, env = "QUORUM_SECRETS_KEY", hide_env_values = true, value_name = "KEY", allow_hyphen_values = true)]
     pub secrets_key: Option<Keys>,
     /// Private networks and hosts that every team's integrations may reach, even over plain http, such as `10.1.0.0/16,chat.internal:8065`

@@ -69,8 +69,8 @@ pub async fn headers(State(state): State<AppState>, request: Request, next: Next
     default(REFERRER_POLICY, "same-origin");
     default(HeaderName::from_static("cross-origin-opener-policy"), "same-origin");
     default(HeaderName::from_static("permissions-policy"), PERMISSIONS);
-    // No team data may stay in a cache after signing out.
-    default(CACHE_CONTROL, "no-store");
+    // No team data may stay in a cache after signing out. Cloudflare would rewrite a page, which then could not be hydrated.
+    default(CACHE_CONTROL, "no-store, no-transform");
     if state.config.public_url.is_secure() {
         default(STRICT_TRANSPORT_SECURITY, if state.config.hsts_subdomains { HSTS_WITH_SUBDOMAINS } else { HSTS });
     }

@@ -268,7 +268,7 @@ async fn a_pipeline_waits_until_a_design_is_approved_and_current(db: PgPool) {
         command.env_remove("DATABASE_URL").env("QUORUM_TOKEN", token);
         tokio::task::spawn_blocking(move || command.output().expect("it starts")).await.expect("it ends")
     };
-    let said = "Go on: payments/D-1 “Ledger” is accepted. Version 1 is accepted and current.\n";
+    let said = "Go on: payments/D-1 “Ledger”. Version 1 is accepted and current.\n";
     assert_eq!(code_and_stdout(&ask("payments/D-1", &token, &[]).await), (Some(0), said.into()));
     assert_eq!(code_and_stdout(&run(&db, &["gate", "payments/D-1"]).await), (Some(0), said.into()), "beside the database");
     let (code, json) = code_and_stdout(&ask("payments/D-1", &token, &["--json"]).await);
@@ -283,7 +283,7 @@ async fn a_pipeline_waits_until_a_design_is_approved_and_current(db: PgPool) {
         reason: "Too dear.".into(),
     };
     server.service.call(&ada.caller(), step).await.expect("withdrawn");
-    let wait = "Wait: payments/D-1 “Ledger” is withdrawn. It was withdrawn.\n";
+    let wait = "Wait: payments/D-1 “Ledger”. It was withdrawn.\n";
     assert_eq!(code_and_stdout(&ask("payments/D-1", &token, &[]).await), (Some(1), wait.into()));
     for (design, token) in [("payments/D-7", token.as_str()), ("payments/D-1", "quorum_nonsense"), ("payments", &token)] {
         let output = ask(design, token, &[]).await;

@@ -36,3 +36,10 @@ fn brotli_is_sent_only_if_accepted() {
     assert!(!accepts("gzip"));
     assert!(!accepts("br;q=0, gzip"));
 }
+
+#[testkit::test]
+async fn a_page_is_compressed_here_and_by_no_proxy(db: sqlx::PgPool) {
+    let server = crate::common::Server::start(db).await;
+    let page = server.browser().request(reqwest::Method::GET, "/set-up").header("accept-encoding", "gzip").send().await.unwrap();
+    assert_eq!([&page.headers()["content-encoding"], &page.headers()["cache-control"]], ["gzip", "no-store, no-transform"]);
+}

@@ -21,7 +21,7 @@ async fn the_offline_page_is_the_same_for_everyone(db: PgPool) {
         let nonce = policy.split("'nonce-").nth(1).and_then(|rest| rest.split('\'').next()).expect("a nonce").to_owned();
         assert_eq!((page.status, page.header("content-type")), (200, "text/html; charset=utf-8"));
         assert!(page.text.contains(&format!("nonce=\"{nonce}\"")) && !page.text.contains("{{"), "{}", page.text);
-        assert!(page.set_cookie().is_none() && page.header("cache-control") == "no-store");
+        assert!(page.set_cookie().is_none() && page.header("cache-control") == "no-store, no-transform");
         pages.push((nonce.clone(), page.text.replace(&nonce, "")));
     }
     assert_ne!(pages[0].0, pages[1].0);
