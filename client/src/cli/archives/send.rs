@@ -28,13 +28,15 @@ pub struct Sender<'a> {
     pub network: Option<Network>,
     /// Whether new designs are restricted.
     pub restricts: bool,
+    /// Whether the authors of new drafts are told.
+    pub notifies: bool,
     /// The URL of each picture that was uploaded, by its file's hash.
     uploaded: Mutex<HashMap<String, String>>,
 }
 
 impl<'a> Sender<'a> {
     pub fn new(api: &'a Api, team: &'a str, source: &'a Source) -> Self {
-        Self { api, team, source, repository: None, network: None, restricts: false, uploaded: Mutex::default() }
+        Self { api, team, source, repository: None, network: None, restricts: false, notifies: false, uploaded: Mutex::default() }
     }
 
     /// Tells the server the folder and the `skipped` files, for later runs.
@@ -62,6 +64,7 @@ impl<'a> Sender<'a> {
             "path": path, "number": number, "name": name, "title": title, "state": state, "status": status, "date": date,
             "authors": by.authors, "other_addresses": by.addresses, "successor": successor, "commit": commit,
             "repository": linked.or(self.repository.as_ref()), "restricted": self.restricts, "shown_authors": by.shown,
+            "notify": self.notifies,
         });
         let imported: Imported =
             self.api.post(&format!("/teams/{}/archive/designs", self.team), self.with_file(row, fields).await?).await?;

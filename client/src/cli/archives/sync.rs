@@ -112,8 +112,8 @@ pub async fn run(connection: &Connection, sync: Syncing) -> Result<Output> {
     let linked = Site::of(&checkout).add_links(&checkout, &api, &team, &mut inventory);
     let folders = Folders::choose(&git, sync.path.as_deref(), &inventory)?;
     let (source, entries, mut history) = folders.read(&git, repository.as_deref(), &inventory)?;
-    let (sender, mut trail) = (Sender::new(&api, &team, &source), Trail::new(Some(&git), &history, repository.as_deref())?);
-    trail.linked = linked;
+    let (mut sender, mut trail) = (Sender::new(&api, &team, &source), Trail::new(Some(&git), &history, repository.as_deref())?);
+    (sender.notifies, trail.linked) = (true, linked);
     let plan = recognise::plan(&sender, &entries, &trail, &mut inventory, |path, inventory| folders.admits(path, inventory)).await?;
     if sync.path.is_some() && !sync.dry_run {
         sender.remember(&inventory, &[]).await?;

@@ -96,6 +96,10 @@ operations! {
         #[serde(default)]
         #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
         restricted: bool,
+        /// Whether the authors of a `proposed` design are told that it waits to be sent for review.
+        #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+        notify: bool,
     } -> Imported, rpc: "/rpc/archives/import", typescript: true, continue_as: true, limit: Text, rest: {
         route: Post("/teams/{slug}/archive/designs"), id: "import_file", tag: "archives",
         summary: "Create a design from a file. Any state but `proposed` needs the `admin` scope, and is recorded as imported.",

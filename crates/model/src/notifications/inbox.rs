@@ -305,6 +305,9 @@ pub struct InboxDetail {
     /// Whether the entry tells an approver that the design was built. No message is sent for that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub built: bool,
+    /// Whether a nudge says that a file's commits have become a draft.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub synced: bool,
     /// Whether an admin has dismissed the user's review. `quote` has the reason.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub dismissed: bool,

@@ -59,3 +59,15 @@ async fn a_design_keeps_its_date_when_a_stub_stays_at_its_old_path(db: PgPool) {
     repository.import("docs").await;
     assert_eq!(origin(&repository, 2).await["date"], "2018-05-03");
 }
+
+#[testkit::test(slow)]
+async fn the_authors_or_else_the_admins_are_told_of_a_draft_that_sync_makes(db: PgPool) {
+    let repository = Repository::new(db).await;
+    repository.shell("echo More. >>docs/0001-ledger.md; by bo; text a >docs/2-a.md; by cy; text b >docs/3-b.md; by stranger");
+    repository.sync(0).await;
+    let told = "select designs.number, accounts.name from inbox
+        join proposals on proposals.id = inbox.proposal join designs on designs.id = proposals.design join accounts on accounts.id = inbox.account
+        where inbox.detail ? 'synced' and untold_since is not null order by 1";
+    let told: Vec<(i32, String)> = sqlx::query_as(told).fetch_all(&repository.world.server.db).await.unwrap();
+    assert_eq!(told, [(1, "bo".into()), (2, "cy".into()), (3, repository.owner.name.clone())]);
+}

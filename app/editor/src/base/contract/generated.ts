@@ -596,6 +596,8 @@ export type ImportFile = {
   repository?: string | null;
   /** Whether only the caller can read it, until they add readers. */
   restricted?: boolean;
+  /** Whether the authors of a `proposed` design are told that it waits to be sent for review. */
+  notify?: boolean;
 };
 
 /** The state in which a design arrives. */

@@ -21,6 +21,7 @@ impl InboxDetail {
         match (reason, self.verdict) {
             (InboxReason::ReviewRequested, _) if self.nudged => format!("nudged you to review {revision}"),
             (InboxReason::Nudged, _) if self.handed.is_some() => "handed this over to you".into(),
+            (InboxReason::Nudged, _) if self.synced => "made a draft from commits in git, which waits to be sent for review".into(),
             (InboxReason::Nudged, _) => format!("is waiting for the next step on {revision}"),
             (InboxReason::DesignChanged, _) => self.describe_change(&revision),
             (InboxReason::FollowUp, _) => self.describe_follow_up(),

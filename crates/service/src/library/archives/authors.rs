@@ -3,6 +3,7 @@
 use api::archives::Author;
 use model::account::Person;
 use model::ids::{AccountId, ProposalId, TeamId};
+use model::inbox::{InboxDetail, InboxReason};
 
 use super::file::check_word;
 use crate::change::Change;
@@ -49,10 +50,24 @@ impl Service {
 }
 
 impl Authors {
+    fn accounts(&self) -> Vec<AccountId> {
+        self.members.iter().filter_map(|member| member.id).collect()
+    }
+
     pub async fn record_members(&self, change: &mut Change, proposal: ProposalId) -> Result<()> {
-        let accounts: Vec<AccountId> = self.members.iter().filter_map(|member| member.id).collect();
-        db::authors::insert(&mut change.tx, proposal, &accounts, change.at).await?;
+        db::authors::insert(&mut change.tx, proposal, &self.accounts(), change.at).await?;
         Ok(())
+    }
+
+    /// Tells them that their commits have become a draft. If none of them is a member, it tells the admins.
+    pub async fn announce_draft(&self, change: &mut Change, proposal: ProposalId) -> Result<()> {
+        let mut people = self.accounts();
+        if people.is_empty() {
+            people = db::access_requests::list_admins(&mut *change.tx, change.by.team).await?;
+        }
+        people.retain(|person| *person != change.by.account);
+        let detail = InboxDetail { synced: true, ..InboxDetail::default() };
+        change.notify(&people, change.notification(proposal, InboxReason::Nudged, &detail)).await
     }
 
     /// Makes them authors of a proposal, whose document must be new or locked.

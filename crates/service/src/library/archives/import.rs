@@ -59,6 +59,9 @@ impl Handle<ImportFile> for Service {
         let repository = import.repository.as_deref().filter(|_| change.by.role.may(Permission::Administer));
         db::sources::set_origin(&mut change.tx, arrival.design, &arrival.origin, repository).await?;
         states::enter(&mut change, &arrival, import.state, successor.flatten().map(|(design, _)| design)).await?;
+        if import.notify && import.state == ImportState::Proposed {
+            arrival.authors.announce_draft(&mut change, arrival.proposal).await?;
+        }
         let sent = SentFile {
             commit: import.commit.as_deref(),
             fingerprint: &import.fingerprint,

@@ -107,6 +107,7 @@ impl Service {
             db::conflicts::insert(&mut change.tx, opened.id, &rivals, change.at).await?;
             opened.conflicts += u32::try_from(rivals.len()).unwrap_or_default();
             file.authors.record(&mut change, opened.id).await?;
+            file.authors.announce_draft(&mut change, opened.id).await?;
         }
         file.remember(&mut change, opened.as_ref().map(|opened| opened.id), version.filter(|_| opened.is_none())).await?;
         change.commit().await?;
