@@ -1,4 +1,4 @@
--- The schema after migrations/0089_standing.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0090_second_factor.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -716,6 +716,27 @@ begin
     perform thread_event(new.id, null, 'reclassified', null);
     return null;
 end
+$$;
+
+CREATE TABLE sessions (
+    id bytea NOT NULL,
+    account uuid NOT NULL,
+    user_agent text NOT NULL,
+    address text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    seen_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    previous_id bytea,
+    provider uuid,
+    proof_ends_at timestamp with time zone,
+    proof_extended boolean DEFAULT false NOT NULL
+);
+
+CREATE FUNCTION lacks_second_factor(session sessions) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select session.provider is null and (select requires_passkey from instance)
+        and not exists (select from passkeys where account = session.account and created_at <= session.created_at)
 $$;
 
 CREATE FUNCTION later_copies(design uuid) RETURNS TABLE(id uuid, moves integer)
@@ -1513,6 +1534,7 @@ CREATE TABLE instance (
     restored_from timestamp with time zone,
     fingerprint bytea,
     feed_floor bigint DEFAULT 0 NOT NULL,
+    requires_passkey boolean DEFAULT false NOT NULL,
     CONSTRAINT instance_one_check CHECK (one),
     CONSTRAINT instance_passwords_check CHECK ((passwords = ANY (ARRAY['everybody'::text, 'operators'::text])))
 );
@@ -2558,20 +2580,6 @@ CREATE TABLE security_events (
     address text,
     detail text NOT NULL,
     awaits_log boolean DEFAULT false NOT NULL
-);
-
-CREATE TABLE sessions (
-    id bytea NOT NULL,
-    account uuid NOT NULL,
-    user_agent text NOT NULL,
-    address text NOT NULL,
-    created_at timestamp with time zone NOT NULL,
-    seen_at timestamp with time zone NOT NULL,
-    expires_at timestamp with time zone NOT NULL,
-    previous_id bytea,
-    provider uuid,
-    proof_ends_at timestamp with time zone,
-    proof_extended boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE shares (

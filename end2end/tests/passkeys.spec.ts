@@ -70,6 +70,20 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
   await openSettings()
   await signIn(page, EMAIL, NEW_PASSWORD)
   await expect(passkeys).toContainText('No passkeys yet.')
+
+  // Once a second factor is required, the password leads to adding one, and then on to the page that was asked for.
+  await page.goto('about:blank')
+  server.command('sign-in', 'second-factor', 'required', '--public-url', server.url)
+  await openSettings()
+  await page.getByLabel('E-mail').fill(EMAIL)
+  await page.getByLabel('Password', { exact: true }).fill(NEW_PASSWORD)
+  await page.keyboard.press('Enter')
+  await page.getByRole('heading', { name: 'Add a passkey' }).waitFor()
+  await hydrated(page)
+  await audit(page)
+  await page.getByLabel('Which device will keep it?').fill('Phone')
+  await page.keyboard.press('Enter')
+  await expect(passkeys.getByRole('listitem')).toContainText(['Phone'])
 })
 
 test('on an IP address, where browsers refuse passkeys, none is offered', async ({ team }) => {

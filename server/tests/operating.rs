@@ -22,5 +22,7 @@ mod settings;
 mod settings_syntax;
 mod store;
 pub mod support;
+mod systemd;
+mod terminal;
 mod time_zones;
 mod upgrades;

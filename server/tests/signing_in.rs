@@ -14,5 +14,6 @@ pub mod provider;
 mod provider_change;
 pub mod provider_cli;
 pub mod provider_quirks;
+mod second_factor;
 mod sessions;
 mod upgrade;

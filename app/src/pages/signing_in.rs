@@ -2,6 +2,7 @@
 
 pub mod auth;
 pub mod confirm_identity;
+mod first_passkey;
 pub mod forgot_password;
 pub mod passkey;
 pub mod reset;

@@ -10,5 +10,6 @@ pub(crate) mod password_reset;
 pub mod passwords;
 pub(crate) mod providers;
 pub(crate) mod rate_limits;
+mod second_factor;
 pub(crate) mod sessions;
 pub(crate) mod sign_ins;

@@ -1,16 +1,28 @@
-//! `quorum sign-in`: switches passwords off for everyone but operators, and on again.
+//! `quorum sign-in`: who may use a password, and whether a passkey must follow it.
 
 use clap::{Subcommand, ValueEnum};
 use service::{Actor, Links};
 
 use super::io::print;
 use super::{CliError, database};
-use crate::config::DatabaseConfig;
+use crate::config::{AddressConfig, DatabaseConfig};
 
 #[derive(Debug, Subcommand)]
 pub enum SignInCommand {
     /// Choose who may use a password. Operators always may, at /sign-in?password
     Passwords { who: Who },
+    /// Choose whether a passkey must follow every password. Company sign-ins and tokens are not affected
+    SecondFactor {
+        need: Need,
+        #[command(flatten)]
+        address: AddressConfig,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Need {
+    Required,
+    Optional,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -19,7 +31,26 @@ pub enum Who {
     Operators,
 }
 
-pub async fn run(database: &DatabaseConfig, SignInCommand::Passwords { who }: SignInCommand) -> Result<(), CliError> {
+pub async fn run(database: &DatabaseConfig, command: SignInCommand) -> Result<(), CliError> {
+    match command {
+        SignInCommand::Passwords { who } => allow_passwords(database, who).await,
+        SignInCommand::SecondFactor { need, address } => set_second_factor(database, need, &address).await,
+    }
+}
+
+async fn set_second_factor(database: &DatabaseConfig, need: Need, address: &AddressConfig) -> Result<(), CliError> {
+    let service = database::service(database, Links::new(address.public_url()?)).await?;
+    service.set_second_factor_required(need == Need::Required, Actor::default()).await?;
+    print(match need {
+        Need::Required => {
+            "A passkey must now follow every password. Everybody who signed in with a password alone was signed out, and adds a passkey \
+             when they sign in again."
+        }
+        Need::Optional => "A password is enough, except for accounts that have a passkey.",
+    })
+}
+
+async fn allow_passwords(database: &DatabaseConfig, who: Who) -> Result<(), CliError> {
     let service = database::service(database, Links::default()).await?;
     service.set_passwords_allowed(who == Who::Everybody, Actor::default()).await?;
     if who == Who::Everybody {

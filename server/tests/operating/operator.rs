@@ -93,6 +93,7 @@ async fn every_act_is_refused_to_a_team_admin_and_recorded_for_the_operator(db: 
         ("operator/set_operator", vec![account, ("operator", "false")], Some("operator_removed olive ada")),
         ("teams/suspend", vec![account, ("suspended", "true")], Some("suspended olive ada")),
         ("operator/save_provider", [&provider[..], &[("provider[groups_claim]", "roles")]].concat(), Some("provider_saved olive -")),
+        ("operator/second_factor", vec![("required", "false")], Some("second_factor_policy_changed olive -")),
         ("operator/passwords", vec![("allowed", "true")], Some("password_policy_changed olive -")),
         ("operator/remove_provider", vec![("slug", "acme")], Some("provider_removed olive -")),
     ] {

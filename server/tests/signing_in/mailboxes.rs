@@ -10,6 +10,7 @@ use crate::common::{Browser, PASSWORD, Person};
 use crate::review::guest_fixture::Review;
 use crate::signing_in::address_disputes::{decide, disputes};
 use crate::signing_in::provider::{Company, Provider, claims};
+use crate::signing_in::second_factor::insert_passkey;
 
 async fn link(provider: &Provider, person: &Person) {
     person.rpc("accounts/allow_linking", &[("password", PASSWORD)]).await.assert_ok();
@@ -86,14 +87,7 @@ async fn a_code_does_not_stand_in_for_a_passkey(db: PgPool) {
     let company = Company::start(db).await;
     let server = &company.server;
     let (ada, browser) = (server.create_account("ada").await, server.browser());
-    let key = json!({ "type_": "ES256", "key": { "EC_EC2": { "curve": "SECP256R1", "x": "AQ", "y": "AQ" } } });
-    let passkey = json!({ "cred": {
-        "cred_id": "AQ", "cred": key, "counter": 0, "transports": null, "user_verified": true, "backup_eligible": false,
-        "backup_state": false, "registration_policy": "required", "extensions": {},
-        "attestation": { "data": "None", "metadata": "None" }, "attestation_format": "none",
-    } });
-    let insert = "insert into passkeys (id, account, name, credential_id, credential, created_at) values ($1, $1, 'Key', 'id', $2, now())";
-    sqlx::query(insert).bind(ada.account.0).bind(passkey).execute(&server.db).await.unwrap();
+    insert_passkey(server, &ada).await;
 
     company.acme.sign_in(&browser, &claims("nia", json!({ "email": ada.email }))).await;
     let answer = browser.rpc("sign_in/send_code", &[]).await;

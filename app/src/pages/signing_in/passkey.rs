@@ -12,7 +12,8 @@ use super::auth::{hard_navigate, on_success};
 use crate::components::{Notice, Tone};
 use crate::{backend, editor};
 
-pub const NEEDS_HOST_NAME: &str = "Passkeys need a host name, and you have opened Quorum by an IP address.";
+pub const NEEDS_HOST_NAME: &str =
+    "Passkeys need a host name, and you have opened Quorum by an IP address. On your own machine, use localhost.";
 
 /// Returns whether the page's host is an IP address, for which browsers refuse passkeys. Browser only.
 pub fn is_on_ip_address() -> bool {

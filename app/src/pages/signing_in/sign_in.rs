@@ -11,6 +11,7 @@ use model::error::AppError;
 use model::sign_in::SignInOptions;
 
 use super::auth::{AuthLayout, ProviderButtons, hard_navigate, next_path, provider_path};
+use super::first_passkey::FirstPasskey;
 use super::passkey::PasskeyStep;
 use crate::components::{
     Call, CallForm, ErrorView, Field, FormError, PasswordField, ResourceView, SubmitButton, field_errors, page_resource,
@@ -33,6 +34,7 @@ pub fn SignIn() -> impl IntoView {
             Ok((.., SignInOptions { renew: Some(provider), .. })) if !wants_password => {
                 view! { <Renewal path=provider_path(&provider, &next)/> }.into_any()
             }
+            Ok((.., SignInOptions { needs_passkey: true, .. })) => view! { <FirstPasskey next/> }.into_any(),
             Ok((.., options)) => view! { <SignInChoices options wants_password next/> }.into_any(),
         }
     };

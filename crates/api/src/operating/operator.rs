@@ -62,6 +62,9 @@ operations! {
     /// Conflicts: `no-provider`.
     AllowPasswords { allowed: bool } -> (), rpc: "/rpc/operator/passwords";
 
+    /// Requires a passkey after every password, which ends the sessions that began with a password alone. Conflicts: `no-host-name`.
+    RequireSecondFactor { required: bool } -> (), rpc: "/rpc/operator/second_factor";
+
     /// Lists the guest links that work, newest first (at most 500).
     ListLiveShares {} -> Vec<LiveShare>, rpc: "/rpc/operator/shares";
 

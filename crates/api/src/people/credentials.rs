@@ -23,10 +23,10 @@ operations! {
     /// Checks the password, and returns the request that creates a passkey. Conflicts: `too-many-passkeys`.
     BeginPasskey { name: String, password: String } -> PasskeyRequest, rpc: "/rpc/accounts/begin_passkey";
 
-    /// Stores the passkey from the browser's answer.
+    /// Stores the passkey from the browser's answer. A required first passkey also completes the sign-in.
     AddPasskey { ticket: String, answer: String } -> (), rpc: "/rpc/accounts/add_passkey";
 
-    /// Removes a passkey, after checking the password.
+    /// Removes a passkey, after checking the password. Conflicts: `last-passkey`.
     RemovePasskey { passkey: PasskeyId, password: String } -> (), rpc: "/rpc/accounts/remove_passkey";
 
     /// Checks the password, and lets this session link a provider's identity in the next ten minutes.

@@ -19,6 +19,9 @@ operations! {
     /// Checks the browser's answer to a passkey request.
     FinishSignIn { ticket: String, answer: String } -> (), rpc: "/rpc/sign_in/passkey";
 
+    /// Returns the request that creates a required first passkey, for ten minutes after a correct password.
+    BeginFirstPasskey { name: String } -> PasskeyRequest, rpc: "/rpc/sign_in/first_passkey";
+
     /// Confirms it with the password of the account that has the address.
     LinkByPassword { password: String } -> Option<PasskeyRequest>, rpc: "/rpc/sign_in/link_by_password";
 

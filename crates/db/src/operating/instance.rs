@@ -21,6 +21,16 @@ pub async fn update_passwords(db: &mut Writer, enabled: bool) -> sqlx::Result<()
     Ok(())
 }
 
+/// Returns whether a password must be followed by a passkey.
+pub async fn requires_passkey(db: impl PgExecutor<'_>) -> sqlx::Result<bool> {
+    sqlx::query_scalar!("select requires_passkey from instance").fetch_one(db).await
+}
+
+pub async fn update_requires_passkey(db: &mut Writer, required: bool) -> sqlx::Result<()> {
+    sqlx::query!("update instance set requires_passkey = $1", required).execute(&mut **db).await?;
+    Ok(())
+}
+
 pub async fn update_mail_error(db: impl PgExecutor<'_>, error: &str, at: OffsetDateTime) -> sqlx::Result<()> {
     sqlx::query!("update instance set mail_error = $1, mail_error_at = $2", error, at).execute(db).await?;
     Ok(())

@@ -100,14 +100,15 @@ pub async fn find(db: impl PgExecutor<'_>, id: &[u8], now: OffsetDateTime) -> sq
     .map(|row| row.map(StoredSession::from))
 }
 
-/// Returns a session's caller and when it was last seen, or `None` if it or its proof has expired or its account is suspended.
+/// Returns a session's caller and when it was last seen, or `None` if it or its proof has expired, it lacks a required second
+/// factor, or its account is suspended.
 pub async fn find_caller(db: impl PgExecutor<'_>, id: &[u8], now: OffsetDateTime) -> sqlx::Result<Option<(Caller, OffsetDateTime)>> {
     let row = sqlx::query!(
         r#"
         select accounts.id, accounts.name, accounts.email, accounts.operator, sessions.seen_at
         from sessions
         join accounts on accounts.id = sessions.account and accounts.suspended_at is null
-        where sessions.id = $1 and sessions.expires_at > $2 and (sessions.proof_ends_at > $2) is not false
+        where sessions.id = $1 and sessions.expires_at > $2 and (sessions.proof_ends_at > $2) is not false and not lacks_second_factor(sessions)
         "#,
         id,
         now,
@@ -125,6 +126,27 @@ pub async fn find_caller(db: impl PgExecutor<'_>, id: &[u8], now: OffsetDateTime
             played_by: None,
         };
         (caller, row.seen_at)
+    }))
+}
+
+/// Returns the account of a session that began after `since` and may only add the account's first passkey.
+pub async fn find_awaiting_passkey(db: impl PgExecutor<'_>, id: &[u8], since: OffsetDateTime) -> sqlx::Result<Option<Caller>> {
+    let row = sqlx::query!(
+        "
+        select accounts.id, accounts.name, accounts.email
+        from sessions
+        join accounts on accounts.id = sessions.account and accounts.suspended_at is null
+        where sessions.id = $1 and sessions.created_at > $2 and lacks_second_factor(sessions)
+            and not exists (select from passkeys where account = accounts.id)
+        ",
+        id,
+        since,
+    )
+    .fetch_optional(db)
+    .await?;
+    Ok(row.map(|row| {
+        let (account, name, email) = (AccountId(row.id), row.name, row.email);
+        Caller { account, name, email, operator: false, token: None, address: None, played_by: None }
     }))
 }
 
@@ -205,6 +227,17 @@ pub async fn delete_by_password_policy(db: &mut Writer) -> sqlx::Result<Vec<Acco
         where accounts.id = sessions.account and sessions.provider is null and not accounts.operator and instance.passwords = 'operators'
         returning sessions.account
         ",
+    )
+    .fetch_all(&mut **db)
+    .await?;
+    Ok(accounts.into_iter().map(AccountId).collect())
+}
+
+/// Deletes the sessions that lack a required second factor, of one account or of all, and returns their accounts.
+pub async fn delete_without_second_factor(db: &mut Writer, account: Option<AccountId>) -> sqlx::Result<Vec<AccountId>> {
+    let accounts = sqlx::query_scalar!(
+        "delete from sessions where ($1::uuid is null or account = $1) and lacks_second_factor(sessions) returning account",
+        account.map(|account| account.0),
     )
     .fetch_all(&mut **db)
     .await?;

@@ -113,6 +113,9 @@ pub struct SignInStatus {
     pub providers: Vec<ProviderStatus>,
     /// False if only operators may use a password.
     pub passwords: bool,
+    /// Whether a password must be followed by a passkey.
+    #[serde(default)]
+    pub second_factor: bool,
     /// The people who have not signed in through a provider yet (at most 200).
     pub unlinked: Vec<String>,
     /// The tokens whose owners have not done so in the last seven days (at most 200).

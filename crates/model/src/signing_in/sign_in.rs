@@ -20,6 +20,9 @@ pub struct SignInOptions {
     pub passwords: bool,
     /// The slug of the provider that must confirm this browser's session again.
     pub renew: Option<String>,
+    /// Whether this browser has given a correct password, and must add the account's first passkey.
+    #[serde(default)]
+    pub needs_passkey: bool,
 }
 
 /// A request to the browser's passkey API.

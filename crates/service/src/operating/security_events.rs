@@ -109,6 +109,7 @@ actions! {
         ProviderSaved "provider_saved" "Provider saved",
         ProviderRemoved "provider_removed" "Provider removed",
         PasswordPolicyChanged "password_policy_changed" "Who may use a password changed",
+        SecondFactorPolicyChanged "second_factor_policy_changed" "Whether a second factor is required changed",
         AddressReleased "address_released" "E-mail address released",
         SamePerson "same_person" "Company sign-in linked by the operator",
         InvitationRevoked "invitation_revoked" "Invitation revoked",

@@ -55,8 +55,12 @@ impl Handle<AddPasskey> for Service {
 
 impl Service {
     pub async fn begin_passkey(&self, caller: &Caller, name: &str, password: &str, client: &ClientInfo) -> Result<PasskeyRequest> {
-        let name = identifiers::name("name", name)?.to_owned();
+        let name = identifiers::name("name", name)?;
         self.require_password(caller, ("password", password), client).await?;
+        self.request_new_passkey(caller, name).await
+    }
+
+    pub(super) async fn request_new_passkey(&self, caller: &Caller, name: &str) -> Result<PasskeyRequest> {
         let known = list(&self.db, caller.account).await?;
         if known.len() >= MAX_PASSKEYS {
             return Err(Error::conflict("too-many-passkeys", "You have reached the limit of 20 passkeys. Remove one first."));
@@ -64,14 +68,19 @@ impl Service {
         let known = known.iter().map(|(_, passkey)| passkey.cred_id().clone()).collect();
         let begun = self.relying_party()?.start_passkey_registration(caller.account.0, &caller.email, &caller.name, Some(known));
         let (options, state) = begun.map_err(|error| Error::internal(&error))?;
-        self.issue_request(serde_json::to_string(&options.public_key)?, Challenge::NewPasskey { account: caller.account, name, state })
-            .await
+        let challenge = Challenge::NewPasskey { account: caller.account, name: name.into(), state };
+        self.issue_request(serde_json::to_string(&options.public_key)?, challenge).await
     }
 
     pub async fn remove_passkey(&self, caller: &Caller, passkey: PasskeyId, password: &str, client: &ClientInfo) -> Result<()> {
         self.require_password(caller, ("password", password), client).await?;
         let mut change = self.change_as(caller).await?;
         change.remove_passkeys(caller.account, Some(passkey)).await?;
+        // Otherwise whoever knows the password could add the next passkey.
+        if db::instance::requires_passkey(&mut *change.tx).await? && list(&mut *change.tx, caller.account).await?.is_empty() {
+            return Err(Error::conflict("last-passkey", "This Quorum requires a passkey. Add another one before you remove this one."));
+        }
+        change.end_sessions_without_second_factor(Some(caller.account)).await?;
         change.commit().await
     }
 
@@ -117,7 +126,7 @@ impl Service {
         Ok(PasskeyRequest { ticket, options })
     }
 
-    fn relying_party(&self) -> Result<RelyingParty> {
+    pub(super) fn relying_party(&self) -> Result<RelyingParty> {
         let origin = self.config.links.passkey_origin();
         let origin =
             origin.ok_or_else(|| Error::conflict("no-host-name", "Passkeys need a host name, and this Quorum has an IP address."))?;

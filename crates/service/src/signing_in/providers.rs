@@ -26,6 +26,7 @@ impl Service {
         Ok(SignInStatus {
             providers: db::providers::list(&self.db).await?.into_iter().map(status).collect(),
             passwords: db::instance::allows_passwords(&self.db).await?,
+            second_factor: db::instance::requires_passkey(&self.db).await?,
             unlinked: users.people,
             tokens: users.tokens,
         })

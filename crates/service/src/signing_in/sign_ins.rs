@@ -26,6 +26,7 @@ impl Service {
             providers: self.provider_links().await?,
             passwords: db::instance::allows_passwords(&self.db).await?,
             renew: lapsed.map(|session| session.provider),
+            needs_passkey: self.find_awaiting_passkey(client).await?.is_some(),
         })
     }
 

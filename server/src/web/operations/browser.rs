@@ -5,14 +5,17 @@ use api::accounts::{
     ChangePassword, EndOtherSessions, GetInvitation, GetMe, ListSessions, NeedsSetUp, RequestPasswordReset, ResetPassword, SetUp, SignOut,
     SignUp,
 };
-use api::credentials::{AllowLinking, BeginPasskey, ChangeEmail, RemovePasskey};
+use api::credentials::{AddPasskey, AllowLinking, BeginPasskey, ChangeEmail, RemovePasskey};
 use api::operator::GetInstanceStatus;
 use api::samples::ContinueAs;
-use api::sign_ins::{FinishSignIn, GetPendingIdentity, GetSignInOptions, LinkByCode, LinkByPassword, SendIdentityCode, SignIn};
+use api::sign_ins::{
+    BeginFirstPasskey, FinishSignIn, GetPendingIdentity, GetSignInOptions, LinkByCode, LinkByPassword, SendIdentityCode, SignIn,
+};
 use model::account::{BrowserSession, InvitationPreview, Me};
+use model::error::AppError;
 use model::instance::InstanceStatus;
 use model::sign_in::{PasskeyRequest, PendingIdentity, SignInOptions};
-use service::Result;
+use service::{Handle, Result};
 
 use crate::web::request_context::BrowserRequest;
 
@@ -111,6 +114,23 @@ impl HandleInBrowser<ChangeEmail> for BrowserRequest {
 impl HandleInBrowser<BeginPasskey> for BrowserRequest {
     async fn handle(&self, BeginPasskey { name, password }: BeginPasskey) -> Result<PasskeyRequest> {
         self.service.begin_passkey(self.require_caller()?, &name, &password, &self.client).await
+    }
+}
+
+impl HandleInBrowser<BeginFirstPasskey> for BrowserRequest {
+    async fn handle(&self, BeginFirstPasskey { name }: BeginFirstPasskey) -> Result<PasskeyRequest> {
+        self.service.begin_first_passkey(&name, &self.client).await
+    }
+}
+
+impl HandleInBrowser<AddPasskey> for BrowserRequest {
+    async fn handle(&self, passkey: AddPasskey) -> Result<()> {
+        if let Some(caller) = &self.caller {
+            return self.service.handle(caller, passkey).await;
+        }
+        let caller = self.service.find_awaiting_passkey(&self.client).await?.ok_or(AppError::SignedOut)?;
+        self.service.handle(&caller, passkey).await?;
+        self.sign_in(caller.account.into()).await
     }
 }
 

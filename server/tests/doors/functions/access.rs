@@ -18,6 +18,7 @@ fn signing_in() -> Vec<Row> {
         function("sign_in/pending", Public, "missing", empty_form),
         function("sign_in/send_code", Public, "missing", empty_form),
         function("sign_in/passkey", Public, "missing", |_| form(&[("ticket", "unknown"), ("answer", "{}")])),
+        function("sign_in/first_passkey", Public, "missing", |_| form(&[("name", "Laptop")])),
         function("sign_in/link_by_password", Public, "missing", |_| form(&[("password", "wrong")])),
         function("sign_in/link_by_code", Public, "invalid code", |_| form(&[("code", "000000")])),
     ]

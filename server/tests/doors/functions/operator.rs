@@ -44,6 +44,7 @@ fn providers() -> Vec<Row> {
         }),
         function("operator/test_provider", Operate, "missing", |_| form(&[("slug", "unknown")])),
         function("operator/remove_provider", Operate, "missing", |_| form(&[("slug", "unknown")])),
+        function("operator/second_factor", Operate, "done", |_| form(&[("required", "false")])),
         function("operator/passwords", Operate, "done", |_| form(&[("allowed", "true")])),
     ]
 }

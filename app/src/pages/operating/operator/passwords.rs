@@ -1,6 +1,6 @@
-//! Whether everybody may sign in with a password, or only operators.
+//! Whether everybody may sign in with a password, or only operators, and whether a passkey must follow it.
 
-use api::operator::AllowPasswords;
+use api::operator::{AllowPasswords, RequireSecondFactor};
 use leptos::prelude::*;
 use model::instance::SignInStatus;
 
@@ -14,8 +14,33 @@ pub fn password_settings(status: &SignInStatus, prompt: Prompt) -> AnyView {
     } else {
         ("Everybody can sign in with a password.", turn_off_button(status, prompt))
     };
-    view! { <SettingGroup id="passwords" title="Passwords"><SettingRow label="Signing in with a password" detail>{control}</SettingRow></SettingGroup> }
-        .into_any()
+    let second_factor = second_factor_row(status.second_factor, prompt);
+    view! {
+        <SettingGroup id="passwords" title="Passwords">
+            <SettingRow label="Signing in with a password" detail>{control}</SettingRow>
+            {second_factor}
+        </SettingGroup>
+    }
+    .into_any()
+}
+
+fn second_factor_row(is_required: bool, prompt: Prompt) -> AnyView {
+    let fields = vec![("required", (!is_required).to_string())];
+    let (detail, label, question) = if is_required {
+        let text = "A password alone will then open every account that has no passkey.";
+        let (title, done) = ("Make the second factor optional", "The second factor is optional.");
+        let question = Question { title: title.into(), text, button: "Make optional", danger: true, done, fields };
+        ("A passkey must follow every password.", "Make optional…", question)
+    } else {
+        let text = "Sessions that began with a password alone end now, perhaps yours too. People without a passkey add one when they sign \
+                    in again. Company sign-ins and tokens are not affected.";
+        let (title, done) = ("Require a second factor", "A second factor is required.");
+        let question = Question { title: title.into(), text, button: "Require a passkey", danger: false, done, fields };
+        ("A passkey is optional.", "Require…", question)
+    };
+    let title = question.title.clone();
+    let form = move |prompt: Prompt| prompt.question::<RequireSecondFactor>(question.clone());
+    view! { <SettingRow label="Second factor" detail><FormDialog name="second-factor" label title of=prompt form/></SettingRow> }.into_any()
 }
 
 fn allow_button(prompt: Prompt) -> AnyView {
