@@ -1,7 +1,7 @@
 /** A bare address ends at a backslash, so one that needed an escape would lead elsewhere. It is written as a link once it is complete. */
 import type { ChangeSet, ChangeSpec, EditorState, Transaction, TransactionSpec } from "@codemirror/state";
 
-import { linkDestination } from "../../../../markdown/formatting/link.ts";
+import { writeAddress } from "../../../links/link-address.ts";
 import { treeUpTo } from "./escapes.ts";
 import { hiddenSpans, unescaped } from "../../../preview/visible/spans.ts";
 
@@ -27,7 +27,7 @@ export function linkAddresses(tr: Transaction, escapes: ChangeSet): TransactionS
       done.add(at);
       // A dollar in the words would begin a formula that ends in the destination.
       for (const sign of address.matchAll(/\\.|\$/g)) if (sign[0] === "$") links.push({ from: at + sign.index, insert: "\\" });
-      links.push({ from: at, insert: "[" }, { from: at + address.length, insert: `](${linkDestination(unescaped(address))})` });
+      links.push({ from: at, insert: "[" }, { from: at + address.length, insert: `](${writeAddress(unescaped(address))})` });
     }
   });
   if (!state || links.length === 0) return null;

@@ -135,9 +135,10 @@ function escapeBrackets(tokens: Token[], open: Token, close: Token): boolean {
   const isInCode = (index: number): boolean => openIn(tokens.slice(0, index)).at(-1)?.kind === "InlineCode";
   const { length } = tokens;
   for (let index = tokens.indexOf(close) - 1; tokens[index] !== open; index--) {
-    const { text, kind } = tokens[index]!;
-    if (!kind && /^[[\]]$/.test(text) && !tokens[index - 1]!.isEscape && !isInCode(index))
-      tokens.splice(index, 0, { text: "\\", isEscape: true });
+    const { text, kind, isEscape } = tokens[index]!;
+    // A plain backslash would escape the new one.
+    const isInTheWay = /^[[\]]$/.test(text) || (text === "\\" && !isEscape && tokens[index + 1]!.isEscape);
+    if (!kind && isInTheWay && !tokens[index - 1]!.isEscape && !isInCode(index)) tokens.splice(index, 0, { text: "\\", isEscape: true });
   }
   return tokens.length > length;
 }
