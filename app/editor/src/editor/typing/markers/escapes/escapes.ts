@@ -4,6 +4,7 @@ import { type ChangeDesc, type ChangeSet, type EditorState, MapMode } from "@cod
 import type { Tree } from "@lezer/common";
 
 import { type TextRange, textBlockAt } from "../../../../markdown/elements/text-ranges.ts";
+import { maskingBrackets } from "./masks.ts";
 import { isInVerbatim, near, type Syntax, syntaxIn, VERBATIM } from "./syntax.ts";
 
 /** An edit that has no new escapes yet. Ranges and positions are in the text `after` it. */
@@ -96,7 +97,7 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
     const plain = Array.from(signs, (_, at) => from + at).filter(isStray);
     if (plain.length < signs.length) strays.push(...plain);
   }
-  return strays;
+  return strays.length > 0 ? strays : maskingBrackets(tree, range, all).filter(isStray);
 }
 
 function strayRun({ signs }: Syntax, isStray: (at: number) => boolean): number[] {

@@ -1,0 +1,30 @@
+/** The editor's parser knows no definitions, so brackets that Read takes for words, such as `[^a*]`, can hide other syntax from Edit. */
+import type { SyntaxNode, Tree } from "@lezer/common";
+
+import type { TextRange } from "../../../../markdown/elements/text-ranges.ts";
+import type { Syntax } from "./syntax.ts";
+
+const BRACKETS = /^(FootnoteReference|Link|Image)$/;
+const DRAWN = /^(Emphasis|StrongEmphasis|Strikethrough|InlineCode|InlineMaths|Link|Image|Escape)$/;
+
+/** Returns the opening brackets in a range that hide some of the syntax that the server reads. */
+export function maskingBrackets(tree: Tree, range: TextRange, asRead: readonly Syntax[]): number[] {
+  const found: number[] = [];
+  tree.iterate({
+    ...range,
+    enter: ({ name, from, to, node }) => {
+      if (!BRACKETS.test(name) || asRead.some((syntax) => isSame(syntax, node))) return;
+      const inside = asRead.filter((syntax) => DRAWN.test(syntax.name) && syntax.signs.flat().some((at) => from <= at && at < to));
+      if (inside.some((syntax) => !isIn(tree.resolve(syntax.from, 1), syntax))) found.push(from + Number(name === "Image"));
+    },
+  });
+  return found;
+}
+
+function isSame(syntax: Syntax, { name, from, to }: SyntaxNode): boolean {
+  return syntax.name === name && syntax.from === from && syntax.to === to;
+}
+
+function isIn(node: SyntaxNode | null, syntax: Syntax): boolean {
+  return node !== null && (isSame(syntax, node) || isIn(node.parent, syntax));
+}
