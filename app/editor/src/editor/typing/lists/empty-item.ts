@@ -12,6 +12,7 @@ import {
 } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
 
+import { alsoConverted } from "../markers/conversions/take-back.ts";
 import { fenceAt } from "../markers/edges/fence.ts";
 import { blankBetween } from "../paragraphs/gaps.ts";
 import { blockOf, isBlank, isParagraph, neighbour } from "../paragraphs/lines.ts";
@@ -84,7 +85,7 @@ const keepItems = EditorState.transactionFilter.of((tr) => {
   );
   if (changes.empty && waiting.length === gaps.length) return tr;
   const starts = [...waiting.map(({ at }) => changes.mapPos(at)), ...added.map(({ from }) => changes.mapPos(from, -1) + 1)];
-  return [tr, { changes, effects: setGaps.of(starts), sequential: true }];
+  return [tr, { changes, effects: [setGaps.of(starts), ...alsoConverted(tr, changes)], sequential: true }];
 });
 
 function hiddenGaps(state: EditorState): DecorationSet {

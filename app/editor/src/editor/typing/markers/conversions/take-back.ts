@@ -24,7 +24,8 @@ export const takenKey = StateEffect.define<string>();
 export const lastConversion = StateField.define<Converted | null>({
   create: () => null,
   update(before, tr) {
-    for (const effect of tr.effects) if (effect.is(setConverted)) return effect.value;
+    const set = tr.effects.findLast((effect) => effect.is(setConverted));
+    if (set) return set.value;
     const isOwn = tr.annotation(Transaction.userEvent) !== undefined;
     if (!before || tr.reconfigured || (isOwn && tr.docChanged)) return null;
     if (!tr.newSelection.eq(tr.startState.selection.map(tr.changes))) return null;
@@ -34,6 +35,12 @@ export const lastConversion = StateField.define<Converted | null>({
     return isHit ? null : mapped(before, tr.changes);
   },
 });
+
+/** Returns the effects that make a later filter's changes a part of the transaction's conversion, if there is one. */
+export function alsoConverted(tr: Transaction, changes: ChangeSet): StateEffect<Converted>[] {
+  const converted = tr.effects.findLast((effect) => effect.is(setConverted))?.value;
+  return converted ? [setConverted.of({ ...converted, back: changes.invert(tr.newDoc).compose(converted.back) })] : [];
+}
 
 export const takeBack: StateCommand = ({ state, dispatch }) => {
   const converted = state.field(lastConversion, false);
