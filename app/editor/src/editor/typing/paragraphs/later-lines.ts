@@ -15,7 +15,8 @@ export const joinLaterLines = EditorState.transactionFilter.of((tr) => {
     const line = state.doc.lineAt(from);
     const words = Math.max(to, afterMargin(state.doc.lineAt(to)));
     const isJoined = to === words || (state.sliceDoc(to, words).trim() === "" && start > newDoc.lineAt(start).from);
-    if (to <= line.to || !isJoined) return;
+    const losesMark = state.sliceDoc(from, to).includes(">") && start === end;
+    if ((to <= line.to && !losesMark) || !isJoined) return;
     const paragraph = textBlockAt(syntaxTree(state), words);
     if (!isParagraph(paragraph) || paragraph.from <= from) return;
     const upper = textBlockAt(syntaxTree(state), line.to - 1);
