@@ -53,5 +53,5 @@ export function isAtEdge(state: EditorState, at: number, side: 1 | -1): boolean 
 /** Whether a paragraph, up to a position, is a formula without its end, which a blank line would cut in two. */
 export function isUnfinished(state: EditorState, block: SyntaxNode, at: number): boolean {
   const text = state.sliceDoc(Math.max(block.from, at - MAX_UNFINISHED), at).replace(/\\.|`[^`\n]*`/g, "x");
-  return /^\$\$(\n|$)/.test(text) && text.split("$$").length % 2 === 0;
+  return text.startsWith("$$\n") && text.split("$$").length % 2 === 0;
 }

@@ -21,7 +21,7 @@ const STEPS = 12;
 /** Seeds that once failed, each for a reason of its own. */
 const HARD_SEEDS = [
   273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543, 12447, 13220, 13305, 13889,
-  14121, 14538, 14874,
+  14121, 14538, 14874, 17020, 17382, 17600, 18275, 18934, 19333, 21929,
 ];
 
 /** Each block's source, with its kind and its text. */
@@ -137,19 +137,24 @@ class Session {
     this.blocks = outcomes.find((outcome) => difference(shown, asSeen(outcome)) === undefined) ?? outcomes[0]!;
   }
 
-  /** Whoever sees signs turn into formatting presses Undo. */
   type(text: string): void {
     this.story.push(`type ${JSON.stringify(text)}`);
     for (const character of text) {
       this.keyboard.type(character);
       this.keys++;
-      if (this.keyboard.state.field(lastConversion) && this.keyboard.press("Mod-z")) this.undos++;
+      this.takeBack();
     }
   }
 
   press(key: string): void {
     this.story.push(key);
     this.keyboard.press(key);
+    this.takeBack();
+  }
+
+  /** Whoever sees signs turn into formatting presses Undo. */
+  takeBack(): void {
+    if (this.keyboard.state.field(lastConversion) && this.keyboard.press("Mod-z")) this.undos++;
   }
 }
 

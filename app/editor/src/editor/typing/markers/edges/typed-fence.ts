@@ -9,7 +9,9 @@ import { unescaped } from "../../../preview/visible/spans.ts";
 import { type Converted, setConverted, takenKey } from "../conversions/take-back.ts";
 import { contentStart, FILLER, fenceAt, partAt } from "./fence.ts";
 
-const OPENING = /^(?:(`{3,})[^`]*|(~{3,}).*|(\$\$)\s*)$/;
+/** A language and its settings, such as `js title="a"`. A sentence after the mark would vanish from Read. */
+const INFO = String.raw` *\S*(?: +(?:\w+=|\{).*)?\s*`;
+const OPENING = new RegExp(String.raw`^(?:(\`{3,})(?!.*\`)${INFO}|(~{3,})${INFO}|(\$\$)\s*)$`);
 
 /** Turns a line that shows an opening mark into a closed block, with the caret inside. */
 export const openFence: StateCommand = ({ state, dispatch }) => {
