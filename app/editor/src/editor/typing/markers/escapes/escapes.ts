@@ -1,6 +1,6 @@
 /** Puts a backslash before the signs that an edit would turn into syntax, and before no others. */
 import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
-import { type ChangeDesc, type ChangeSet, type EditorState, MapMode } from "@codemirror/state";
+import { type ChangeDesc, type ChangeSet, type EditorState, type Line, MapMode } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
 
 import { type TextRange, textBlockAt } from "../../../../markdown/elements/text-ranges.ts";
@@ -50,11 +50,13 @@ export function escapesFor(edit: Written): ChangeSet {
     const strays = ranges.flatMap((range) => straysIn(state, tree, range, isStray));
     if (strays.length === 0) return changes;
     // A stray definition makes links of other brackets, which need no backslash once the definition is gone.
-    const definitions = strays.filter(
-      (at) => /^\[[^\]]+\]:/.test(state.sliceDoc(at, state.doc.lineAt(at).to)) && at === state.doc.lineAt(at).from,
-    );
+    const definitions = strays.filter((at) => beginsDefinition(state.doc.lineAt(at), at));
     for (const at of definitions.length > 0 ? definitions : strays) escaped.add(origin(at)!);
   }
+}
+
+function beginsDefinition({ from, text }: Line, at: number): boolean {
+  return /^[ >]*(?=\[[^\]]+\]:)/.exec(text)?.[0].length === at - from;
 }
 
 /** Returns the lines in which signs may have changed their meaning. The middle of inserted Markdown has none that matter. */
