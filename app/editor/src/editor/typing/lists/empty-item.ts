@@ -14,7 +14,7 @@ import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
 
 import { alsoConverted } from "../markers/conversions/take-back.ts";
 import { fenceAt } from "../markers/edges/fence.ts";
-import { blankBetween } from "../paragraphs/gaps.ts";
+import { blankBetween, isNewLine } from "../paragraphs/gaps.ts";
 import { blockOf, isBlank, isParagraph, neighbour } from "../paragraphs/lines.ts";
 import { isLive } from "../../basics/is-live.ts";
 import { parseList } from "./items.ts";
@@ -85,7 +85,9 @@ const keepItems = EditorState.transactionFilter.of((tr) => {
   );
   if (changes.empty && waiting.length === gaps.length) return tr;
   const starts = [...waiting.map(({ at }) => changes.mapPos(at)), ...added.map(({ from }) => changes.mapPos(from, -1) + 1)];
-  return [tr, { changes, effects: [setGaps.of(starts), ...alsoConverted(tr, changes)], sequential: true }];
+  // A new line needs its gap as a paragraph too, and any other line goes back into its paragraph when the item is taken back.
+  const converted = tr.startState.field(isNewLine, false) ? [] : alsoConverted(tr, changes);
+  return [tr, { changes, effects: [setGaps.of(starts), ...converted], sequential: true }];
 });
 
 function hiddenGaps(state: EditorState): DecorationSet {

@@ -14,7 +14,7 @@ const ROW = /^[\s>]*\|/;
 const BROKEN = /( {2}|<br\s*\/?>|^[\s>]+\[![a-z]+\])$/i;
 
 /** Whether the caret's line was empty when the caret came, and has no words yet. A wrapped line that is erased and retyped stays in its paragraph. */
-const isNewLine = StateField.define<boolean>({
+export const isNewLine = StateField.define<boolean>({
   create: ({ doc, selection }) => isBlank(doc.lineAt(selection.main.head).text),
   update(before, tr): boolean {
     if (!tr.docChanged && !tr.selection) return before;
