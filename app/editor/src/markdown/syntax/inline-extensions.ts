@@ -2,6 +2,8 @@
 import { Autolink, type InlineContext, type MarkdownConfig } from "@lezer/markdown";
 
 const [BACKTICK, TILDE] = [96, 126];
+/** How far behind an address the end of a link's words is looked for, in UTF-16 units. */
+const MAX_LINK_WORDS = 1_000;
 /** Only a run of the same length closes a run of tildes. */
 const RUNS = [1, 2].map(() => ({ resolve: "Strikethrough", mark: "StrikethroughMark" }));
 const isSpace = (character: string): boolean => /^\s?$/.test(character);
@@ -34,11 +36,11 @@ function parseTildes(cx: InlineContext, next: number, pos: number): number {
   return run ? cx.addDelimiter(run, pos, end, opens, closes) : end;
 }
 
-/** The server looks for addresses after it has read the escapes, so an address ends at a backslash. */
+/** The server looks for addresses after it has read the escapes and links, so an address ends at a backslash or a link. */
 function parseAddress(cx: InlineContext, next: number, pos: number): number {
   const end = Autolink.parseInline![0]!.parse(cx, next, pos);
-  const cut = end < 0 ? -1 : cx.slice(pos, end).indexOf("\\");
-  if (cut < 0) return end;
+  const cut = end < 0 ? -1 : cx.slice(pos, Math.min(cx.end, end + MAX_LINK_WORDS)).search(/\\|\[(?:[^[\]\\]|\\.)*\]\(/);
+  if (cut < 0 || pos + cut >= end) return end;
   (cx as unknown as { parts: unknown[] }).parts.pop();
   return cx.addElement(cx.elt("URL", pos, pos + cut));
 }

@@ -14,8 +14,8 @@ export function maskingBrackets(tree: Tree, range: TextRange, asRead: readonly S
     ...range,
     enter: ({ name, from, to, node }) => {
       if (!BRACKETS.test(name) || asRead.some((syntax) => isSame(syntax, node))) return;
-      const inside = asRead.filter((syntax) => DRAWN.test(syntax.name) && syntax.signs.flat().some((at) => from <= at && at < to));
-      if (inside.some((syntax) => !isIn(tree.resolve(syntax.from, 1), syntax))) found.push(from + Number(name === "Image"));
+      const met = asRead.filter((syntax) => DRAWN.test(syntax.name) && syntax.from < to && from < syntax.to);
+      if (met.some((syntax) => !isIn(tree.resolve(syntax.from, 1), syntax))) found.push(from + Number(name === "Image"));
     },
   });
   return found;
