@@ -1,5 +1,5 @@
 /** Finds the backslashes that an edit may have made needless. `-` alone needs one, and `-5` does not. */
-import { type EditorState, MapMode, type Transaction } from "@codemirror/state";
+import { type EditorState, type Line, MapMode, type Transaction } from "@codemirror/state";
 
 import type { TextRange } from "../../../../markdown/elements/text-ranges.ts";
 import { isUserEdit } from "../guard.ts";
@@ -18,7 +18,7 @@ export function looseEscapes(tr: Transaction): number[] {
     if (tr.isUserEvent("input.format") && text.toString() === "`") ranges.push(startState.selection.main);
     for (const at of isByHand ? new Set([from, to]) : []) {
       const line = startState.doc.lineAt(at);
-      if (!line.text.includes("\\") || line.text === newDoc.lineAt(changes.mapPos(at, at === line.from ? 1 : -1)).text) continue;
+      if (!line.text.includes("\\") || isSameLine(line, newDoc.lineAt(changes.mapPos(at, at === line.from ? 1 : -1)))) continue;
       ranges.push(wordAt(startState, at), wordAt(startState, line.from + MARGIN.exec(line.text)![0].length));
     }
   });
@@ -36,6 +36,12 @@ export function looseEscapes(tr: Transaction): number[] {
       ),
     ),
   ];
+}
+
+/** An item that only gets a new number or indentation has not been edited. */
+function isSameLine(one: Line, other: Line): boolean {
+  const [first, second] = [one, other].map(({ text }) => text.replace(MARGIN, (margin) => margin.replace(/[\d\s]/g, "")));
+  return first === second;
 }
 
 /** Returns where the backslashes are that still have their signs. A pipe's backslash belongs to its table. */
