@@ -2,6 +2,7 @@
 import { type EditorState, StateEffect, type Text, Transaction, type TransactionSpec } from "@codemirror/state";
 
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
+import { marginOf } from "../paragraphs/lines.ts";
 import { wordsOfLine } from "./replacing/aim.ts";
 import { pendingFormats, setPending } from "./pending.ts";
 import { type Asked, performAll } from "./replacing/perform.ts";
@@ -65,7 +66,7 @@ function asLiteral(doc: Text, ranges: readonly TextRange[]): StateEffect<TextRan
         to: from + index + all.length,
       }));
     }
-    const depth = /^[\s>*+\d.)-]*/.exec(first.text.slice(0, from - first.from))![0].split(">").length - 1;
+    const depth = marginOf({ text: first.text.slice(0, from - first.from) }).split(">").length - 1;
     if (depth === 0) return [{ from, to }];
     const lines = doc.sliceString(from, to).matchAll(new RegExp(`(\\n(?: *>){0,${depth}})?[^\\n]*`, "g"));
     return Array.from(lines, ({ 0: all, 1: margin = "", index }) => ({

@@ -2,7 +2,7 @@
 import type { ChangeSet, ChangeSpec, EditorState, Transaction, TransactionSpec } from "@codemirror/state";
 
 import { writeAddress } from "../../../links/link-address.ts";
-import { treeUpTo } from "./escapes.ts";
+import { escapesFor, treeUpTo } from "./escapes.ts";
 import { hiddenSpans, unescaped } from "../../../preview/visible/spans.ts";
 
 const ADDRESS = /https?:\/\/[^\s<>"`[\]|]+/g;
@@ -31,7 +31,9 @@ export function linkAddresses(tr: Transaction, escapes: ChangeSet): TransactionS
     }
   });
   if (!state || links.length === 0) return null;
-  const changes = state.changes(links);
+  const { changes: linked, state: after } = state.update({ changes: links, filter: false });
+  // The new brackets can turn the signs beside them into syntax.
+  const changes = linked.compose(escapesFor({ before: state, after, changes: linked, literal: [], meant: new Set(), loose: [] }));
   return { changes, selection: tr.newSelection.map(escapes).map(changes, 1), sequential: true };
 }
 

@@ -77,18 +77,20 @@ function placesOf({ after, changes, literal }: Written): TextRange[] {
 
 function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at: number) => boolean): number[] {
   const all = syntaxIn(state, tree, range);
-  const found = all.filter((syntax) => strayRun(syntax, isStray).length > 0 && !isCellPipe(state, tree, syntax));
-  // Stray code or a stray tag that swallows a real marker makes the rest of its block look different, so the rest waits for the next round.
+  const unwanted = all.filter((syntax) => strayRun(syntax, isStray).length > 0 && !isCellPipe(state, tree, syntax));
+  // A new backslash pairs the rest of a row of backslashes anew.
+  const follows = ({ name, from }: Syntax): boolean =>
+    name === "Escape" && unwanted.some((other) => other.name === name && other.to === from && state.sliceDoc(from - 1, from) === "\\");
+  const found = unwanted.filter((syntax) => !follows(syntax));
+  // Stray code, a stray tag or a stray escape that swallows a real marker makes the rest of its block look different, so the rest waits for the next round.
   const swallows = ({ name, from, to }: Syntax): boolean =>
-    VERBATIM.test(name) && Array.from(state.sliceDoc(from, to).matchAll(/[`$*_~<>[\]]/g)).some(({ index }) => !isStray(from + index));
+    (VERBATIM.test(name) || name === "Escape") &&
+    Array.from(state.sliceDoc(from, to).matchAll(/[`$*_~<>[\]]/g)).some(({ index }) => !isStray(from + index));
   const firsts = new Map<number | undefined, Syntax>();
   for (const syntax of found.filter(swallows).reverse()) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
   const sure =
     firsts.size === 0 ? found : found.filter((syntax) => (firsts.get(textBlockAt(tree, syntax.from)?.from) ?? syntax) === syntax);
-  // A new backslash pairs the rest of a row of backslashes anew.
-  const follows = ({ name, from }: Syntax): boolean =>
-    name === "Escape" && sure.some((other) => other.name === name && other.to === from && state.sliceDoc(from - 1, from) === "\\");
-  const strays = sure.filter((syntax) => !follows(syntax)).flatMap((syntax) => strayRun(syntax, isStray));
+  const strays = sure.flatMap((syntax) => strayRun(syntax, isStray));
   if (strays.length > 0) return strays;
   // A sign that lengthens a marker can break it without becoming syntax.
   for (const { 0: signs, 1: sign, index } of state.sliceDoc(range.from, range.to).matchAll(/\\.|([*_~`$])\1+/g)) {
