@@ -1,9 +1,19 @@
 /** Enter starts a paragraph, which in Markdown takes a blank line. Whoever types that blank line too still gets only one. */
-import { EditorState, type Extension, type StateCommand, StateEffect, StateField, type TransactionSpec } from "@codemirror/state";
+import {
+  EditorState,
+  type Extension,
+  type Line,
+  type StateCommand,
+  StateEffect,
+  StateField,
+  type TransactionSpec,
+} from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
+import { isLive } from "../../basics/is-live.ts";
 import { itemAfter } from "../lists/new-item.ts";
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
+import { contentOf, isDelimiterRow, splitRow } from "../../../markdown/table/row-lines.ts";
 import { unescaped } from "../../preview/visible/spans.ts";
 import { afterMargin, blockOf, isAtEdge, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 
@@ -62,10 +72,13 @@ function firstEnter(state: EditorState): TransactionSpec | null {
     const range = { from: isAtStart && line.from > first.from ? line.from - 1 : from, to };
     return itemAfter(state, block.parent, isWrapped ? { from, to: afterMargin(neighbour(state, line, 1)!) } : range);
   }
+  // A later line that lacks its margin would leave its quotation or item.
+  const isLazy = line.from > first.from && block.parent?.name !== "Document" && !line.text.startsWith(marginOf(first));
+  if (isAtStart && isLazy) return blankLine(state, block, { from: line.from - 1, to });
   if (isAtStart || ALERT.test(line.text)) return null;
   if (!isParagraph(block)) return afterHeading(state, block, isAtEnd);
-  // A line with a pipe may be a table's first row, and the end of a wrapped line has one line break already. `gaps.ts` does the rest.
-  const mayBeRow = isAtEnd && line.from === first.from && line.text.includes("|");
+  // A line that begins with a pipe may be a table's first row, and the end of a wrapped line has one line break already. `gaps.ts` does the rest.
+  const mayBeRow = isAtEnd && line.from === first.from && state.sliceDoc(block.from, block.from + 1) === "|";
   return mayBeRow || isWrapped ? null : blankLine(state, block, { from, to });
 }
 
@@ -84,16 +97,29 @@ function blankLine(state: EditorState, block: SyntaxNode, { from, to }: TextRang
   return { changes: { from, to, insert }, selection: { anchor: from + insert.length }, effects: setStarted.of(true) };
 }
 
-/** An underline that is typed after one Enter belongs to the line above. Dashes after a sentence are a divider. */
+/** An underline that is typed after one Enter belongs to the line above, and so does a table's second row. */
 const keepUnderline = EditorState.transactionFilter.of((tr) => {
-  if (!tr.startState.field(isJustStarted, false) || !tr.isUserEvent("input.type") || tr.isUserEvent("input.type.compose")) return tr;
-  const line = tr.newDoc.lineAt(tr.newSelection.main.head);
-  const underline = /^[\s>]*(===|---)$/.exec(line.text)?.[1];
-  if (!underline || line.number < 3) return tr;
-  const above = tr.startState.doc.line(line.number - 2);
-  if (!isParagraph(blockOf(tr.startState, above)) || (underline === "---" && SENTENCE_END.test(above.text))) return tr;
+  const { startState: state, newDoc } = tr;
+  if (!tr.isUserEvent("input.type") || tr.isUserEvent("input.type.compose") || newDoc.lines !== state.doc.lines) return tr;
+  const line = newDoc.lineAt(tr.newSelection.main.head);
+  if (line.number < 3 || !isBlank(newDoc.line(line.number - 1).text)) return tr;
+  const above = state.doc.line(line.number - 2);
+  if (!isUnderline(state, above, line) && !isSecondRow(state, above, line)) return tr;
   return [tr, { changes: { from: above.to, to: line.from - 1 }, sequential: true }];
 });
+
+/** Dashes after a sentence are a divider. */
+function isUnderline(state: EditorState, above: Line, { text }: Line): boolean {
+  const signs = state.field(isJustStarted, false) && /^[\s>]*(===|---)$/.exec(text)?.[1];
+  return (signs === "===" || (signs === "---" && !SENTENCE_END.test(above.text))) && isParagraph(blockOf(state, above));
+}
+
+function isSecondRow(state: EditorState, above: Line, { text }: Line): boolean {
+  if (!state.facet(isLive) || !text.includes("|") || !above.text.includes("|")) return false;
+  const signs = unescaped(text).replace(/^[\s>]*/, "");
+  const block = isDelimiterRow(signs) ? blockOf(state, above) : null;
+  return isParagraph(block) && block.from >= above.from && splitRow(signs).length === splitRow(contentOf(above.text)).length;
+}
 
 /** What `startParagraph` needs. */
 export const paragraphStarts: Extension = [isJustStarted, keepUnderline];

@@ -66,6 +66,7 @@ test("Enter starts a paragraph, and a second Enter adds no second blank line", (
     ["a^\nc", "⏎b", "a\n\nb^\n\nc"],
     ["a\n^c", "⏎", "a\n\n^c"],
     ["a | b^", "⏎c", "a | b\n\nc^"],
+    ["a | b^", "⏎1986", "a | b\n\n1986^"],
     ["> a^", "⏎b", "> a\n>\n> b^"],
     ["> a^", "⏎> b", "> a\n>\n> b^"],
     ["> a^", "⏎⏎b", "> a\n\nb^"],
