@@ -3,6 +3,7 @@ import { type EditorState, StateEffect, type Text, Transaction, type Transaction
 
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
 import { marginOf } from "../paragraphs/lines.ts";
+import { fenceAt } from "./edges/fence.ts";
 import { wordsOfLine } from "./replacing/aim.ts";
 import { pendingFormats, setPending } from "./pending.ts";
 import { type Asked, performAll } from "./replacing/perform.ts";
@@ -12,7 +13,7 @@ import { takenKey } from "./conversions/take-back.ts";
 
 /** Not `input.continue`, which repeats the changes of an `input` that was guarded already. */
 const EDITS =
-  /^(input(\.(type(\.compose.*)?|(paste|drop)(\.text)?|replace(\.all)?|complete))?|delete(\.(backward|forward|selection|cut))?|move\.drop)$/;
+  /^(input(\.(type(\.compose.*)?|(paste|drop)(\.text)?|replace(\.all)?|complete)(\.fence)?)?|delete(\.(backward|forward|selection|cut))?|move\.drop)$/;
 
 /** Inserted text that is to be read as it stands. */
 export const literalText = StateEffect.define<TextRange>({
@@ -44,13 +45,14 @@ export function guardEdit(tr: Transaction): TransactionSpec | readonly Transacti
 
 function editsOf(tr: Transaction): Asked[] {
   const event = tr.annotation(Transaction.userEvent)!;
-  const input: Input = /^input\.(type|replace)/.test(event) ? "typed" : event.endsWith(".text") ? "literal" : "markdown";
+  const input: Input = /^input\.(type|replace)/.test(event) ? "typed" : event.includes(".text") ? "literal" : "markdown";
   const isAtSelection = /^input\.(type|paste)/.test(event);
   const edits: Asked[] = [];
   tr.changes.iterChanges((from, to, start, end, text) => {
     // Other filters add Markdown elsewhere, such as a list's new numbers.
     const isAdded = isAtSelection && !tr.newSelection.ranges.some(({ head }) => start <= head && head <= end);
-    edits.push({ from, to, insert: text.toString(), end, input: isAdded ? "markdown" : input });
+    const isFence = event.endsWith(".fence") && fenceAt(tr.startState, from) !== null;
+    edits.push({ from, to, insert: text.toString(), end, input: isAdded || isFence ? "markdown" : input });
   });
   return edits;
 }
