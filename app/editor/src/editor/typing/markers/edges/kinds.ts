@@ -5,7 +5,7 @@ import type { SyntaxNode } from "@lezer/common";
 import { parseUpTo } from "../../../../markdown/elements/text-ranges.ts";
 import { hasAddedLine } from "../../paragraphs/join.ts";
 import { blankBetween } from "../../paragraphs/gaps.ts";
-import { afterMargin, isBlank, marginOf, neighbour } from "../../paragraphs/lines.ts";
+import { afterMargin, blockOf, isBlank, isParagraph, marginOf, neighbour } from "../../paragraphs/lines.ts";
 import type { Edit } from "../replacing/replace.ts";
 import { cross, type Side } from "./cross.ts";
 import { editsOf, keySide } from "./guard.ts";
@@ -28,7 +28,8 @@ export function keepKinds(tr: Transaction): Transaction | TransactionSpec | read
   const isAtCaret = event.startsWith("input") && state.selection.main.empty && !side;
   const structural = edits.filter((edit) => RULE.test(state.doc.lineAt(edit.from).text) || (!isAtCaret && isStructural(state, edit)));
   if (structural.length === 0) return tr;
-  const [upper, lower] = [blockBeside(tr, structural[0]!.from, -1), blockBeside(tr, structural.at(-1)!.to, 1)];
+  const [above, lower] = [blockBeside(tr, structural[0]!.from, -1), blockBeside(tr, structural.at(-1)!.to, 1)];
+  const upper = above && joinsRest(state, structural[0]!, above) ? null : above;
   const holds = (after: EditorState, changes: ChangeSet): boolean =>
     [upper, lower].every((block) => !block || stays(block, after, changes));
   if (holds(tr.state, tr.changes)) return tr;
@@ -49,6 +50,12 @@ function isStructural({ doc }: EditorState, { from, to }: Edit): boolean {
   const line = doc.lineAt(from);
   if (from === to) return isBlank(line.text);
   return to > line.to || from < line.from + MARKS.exec(line.text)![0].length;
+}
+
+/** Whether an edit reaches from a paragraph's end into the words of another, whose later lines then continue the first. */
+function joinsRest(state: EditorState, { from, to }: Edit, upper: SyntaxNode): boolean {
+  const cut = blockOf(state, state.doc.lineAt(to));
+  return isParagraph(upper) && from <= state.doc.lineAt(upper.to).to && isParagraph(cut) && cut.from < to && to < cut.to;
 }
 
 /** Returns the nearest block on one side of a position, if its lines are still whole lines after the edit. */
