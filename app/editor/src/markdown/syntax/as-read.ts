@@ -18,7 +18,7 @@ export interface InlineNode extends TextRange {
 
 const [OPEN, DOLLAR, ANGLE] = [91, 36, 60];
 /** What would show as source between two amounts. */
-const MARKUP = /[\\*~`[\n]|\]\(|(?<![\p{L}\p{N}])_/u;
+const MARKUP = /[\\*~`[\n]|\]\(|<\/?[a-zA-Z]|(?<![\p{L}\p{N}])_/u;
 
 /** The text whose definitions count while `parseAsRead` runs. Configuring a parser for each text would be slow. */
 let defining: Text;

@@ -85,7 +85,7 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
   // Stray code, a stray tag or a stray escape that swallows a real marker makes the rest of its block look different, so the rest waits for the next round.
   const swallows = ({ name, from, to }: Syntax): boolean =>
     (VERBATIM.test(name) || name === "Escape") &&
-    Array.from(state.sliceDoc(from, to).matchAll(/[`$*_~<>[\]]/g)).some(({ index }) => !isStray(from + index));
+    Array.from(state.sliceDoc(from, to).matchAll(/[\\`$*_~<>[\]]/g)).some(({ index }) => !isStray(from + index));
   const firsts = new Map<number | undefined, Syntax>();
   for (const syntax of found.filter(swallows).reverse()) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
   const sure =
@@ -101,7 +101,7 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
     const plain = Array.from(signs, (_, at) => from + at).filter(isStray);
     if (plain.length < signs.length) strays.push(...plain);
   }
-  return strays.length > 0 ? strays : maskingBrackets(tree, range, all).filter(isStray);
+  return strays.length > 0 ? strays : maskingBrackets(state.doc, tree, range, all).filter(isStray);
 }
 
 function strayRun({ signs }: Syntax, isStray: (at: number) => boolean): number[] {

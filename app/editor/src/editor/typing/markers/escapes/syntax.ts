@@ -18,7 +18,7 @@ export interface Syntax extends TextRange {
 }
 
 /** Syntax whose content is not Markdown. */
-export const VERBATIM = /^(InlineCode|InlineMaths|DisplayMaths|Autolink|HTMLTag|Comment|ProcessingInstruction|URL|LinkTitle)$/;
+export const VERBATIM = /^(InlineCode|InlineMaths|DisplayMaths|Amounts|Autolink|HTMLTag|Comment|ProcessingInstruction|URL|LinkTitle)$/;
 /** Blocks that their first sign begins, and that have no words of their own. */
 const BY_FIRST_SIGN =
   /^(QuoteMark|HeaderMark|TaskMarker|HTMLBlock|CommentBlock|ProcessingInstructionBlock|LinkReference|FootnoteDefinition)$/;
