@@ -23,6 +23,7 @@ const STEPS = 12;
 const HARD_SEEDS = [
   273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543, 12447, 13220, 13305, 13889,
   14121, 14538, 14874, 17020, 17382, 17600, 18275, 18934, 19333, 21929, 31846, 102988, 104598, 105614, 107346, 111458, 111497, 113684,
+  201600, 202536, 205476, 207279, 207310, 207790, 208238, 213249,
 ];
 
 /** Each block's source, with its kind and its text. */
@@ -74,6 +75,14 @@ class Session {
 
   shown(): ReturnType<typeof screenOf> {
     return screenOf(this.keyboard.state).filter((block) => asSeen([block]).length > 0);
+  }
+
+  /** Counts the blocks after an item's block that are in a list and have no marker of their own. */
+  laterParagraphs(block: number): number {
+    const later = this.shown().slice(block + 1);
+    const isInItem = ({ kind, offsets }: (typeof later)[number]): boolean =>
+      kind.endsWith("li") && !/^ *([-+*]|\d+[.)]) /.test(this.keyboard.state.doc.lineAt(offsets[0]!).text);
+    return [...later.map(isInItem), false].indexOf(false);
   }
 
   /** Picks a side of a character that can be seen, in one of some blocks. `edge` 0 is the start, and 1 the end. */
@@ -214,10 +223,15 @@ const ACTIONS: Readonly<Record<string, (session: Session) => void>> = {
     // The block above may be an empty one, which the model has forgotten.
     for (const kind of !forward && isFlowing(own) ? ["p", "h2", "ul li", "ol li", "blockquote p"] : [])
       outcomes.push(blocks.with(from.block, blockOf(kind, own.text)));
+    // An item's later paragraphs leave the list with the first.
+    const end = from.block + 1 + (forward ? 0 : session.laterParagraphs(from.block));
+    if (end > from.block + 1) outcomes.push(blocks.map((block, at) => (from.block <= at && at < end ? blockOf("p", block.text) : block)));
     if ((forward ? lower : upper)?.kind === "hr") outcomes.push(blocks.toSpliced(first + Number(forward), 1));
     if (upper && lower && isFlowing(upper) && isFlowing(lower))
       for (const space of ["", " "])
-        outcomes.push(blocks.toSpliced(first, 2, blockOf(upper.kind, upper.text.trimEnd() + space + lower.text.trimStart())));
+        outcomes.push(
+          blocks.toSpliced(first, 2, blockOf(upper.kind, upper.text.replace(/[\s⏎]+$/, "") + space + lower.text.replace(/^[\s⏎]+/, ""))),
+        );
     session.press(forward ? "Delete" : "Backspace");
     session.choose(outcomes);
   },
