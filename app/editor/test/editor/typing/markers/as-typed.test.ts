@@ -23,7 +23,7 @@ const STEPS = 12;
 const HARD_SEEDS = [
   273, 461, 1106, 1461, 1477, 1922, 2700, 2864, 2922, 3217, 3218, 4708, 5541, 5669, 6570, 6616, 6821, 7543, 12447, 13220, 13305, 13889,
   14121, 14538, 14874, 17020, 17382, 17600, 18275, 18934, 19333, 21929, 31846, 102988, 104598, 105614, 107346, 111458, 111497, 113684,
-  201600, 202536, 205476, 207279, 207310, 207790, 208238, 213249,
+  201600, 202536, 205476, 207279, 207310, 207790, 208238, 213249, 301713, 307485,
 ];
 
 /** Each block's source, with its kind and its text. */
@@ -207,8 +207,13 @@ const ACTIONS: Readonly<Record<string, (session: Session) => void>> = {
     const end = { ...to, at: to.at + Number(isCaret && forward) };
     // Spaces are not all shown, so the model cannot know how many there are.
     if (isCaret && !/^[^\s⏎]$/.test(session.blocks[from.block]!.text.slice(Math.max(0, start.at), end.at))) return;
+    const { blocks } = session;
+    const isWholeLines = from.block < to.block && to.at === 0 && /^[ >]*«/m.test(marked(session.keyboard));
     session.press(forward ? "Delete" : "Backspace");
     session.replace(start, end, "");
+    // Deleting a block's last lines whole can leave the next block as it is.
+    const { kind, text } = blocks[from.block]!;
+    if (isWholeLines) session.choose([session.blocks, blocks.with(from.block, blockOf(kind, text.slice(0, from.at)))]);
   },
   /** At a block's edge, a key may only move the caret, join two blocks, remove a rule, or make a paragraph of its own block. */
   eraseAtEdge(session): void {

@@ -126,5 +126,6 @@ function replacesHeading(state: EditorState, { to, insert }: Edit): boolean {
   if (insert !== "") return /^#{1,6} |\n/.test(insert);
   const last = state.doc.lineAt(to);
   const words = skip(lineMarks(state, to), afterItemMark(state, last.from), true);
-  return words === last.from || to <= words || to === last.to;
+  // An indented line continues an item, whose marker goes with the selection.
+  return (words === last.from && !/^\s/.test(last.text)) || to <= words || to === last.to;
 }
