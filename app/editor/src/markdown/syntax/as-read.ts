@@ -20,7 +20,7 @@ const [OPEN, DOLLAR, ANGLE] = [91, 36, 60];
 /** What would show as source between two amounts. */
 const MARKUP = /[\\*~`[\n]|\]\(|<\/?[a-zA-Z]|(?<![\p{L}\p{N}])_/u;
 
-/** The text whose definitions count while `parseAsRead` runs. Configuring a parser for each text would be slow. */
+/** The text whose definitions and margins count while `parseAsRead` runs. Configuring a parser for each text would be slow. */
 let defining: Text;
 
 function isLink(words: string, after: string): boolean {
@@ -40,10 +40,10 @@ function parseAmounts(cx: InlineContext, next: number, pos: number): number {
   return end >= 0 && MARKUP.test(cx.slice(pos, end)) ? cx.addElement(cx.elt("Amounts", pos, end)) : end;
 }
 
-/** Lezer knows `<!DOCTYPE …>` only in capitals. At the start of a line, such a declaration needs no end. */
+/** The server ends `<!doctype …>` at any `>`, even a quotation's mark. At the start of a line, such a declaration needs no end. */
 function parseDeclaration(cx: InlineContext, next: number, pos: number): number {
-  if (next !== ANGLE || !/^<![a-z]$/.test(cx.slice(pos, pos + 3))) return -1;
-  const length = cx.slice(pos, cx.end).indexOf(">") + 1 || (/(^|\n) *$/.test(cx.slice(cx.offset, pos)) ? 3 : 0);
+  if (next !== ANGLE || !/^<![a-z]$/i.test(cx.slice(pos, pos + 3))) return -1;
+  const length = defining.sliceString(pos, cx.end).indexOf(">") + 1 || (/(^|\n) *$/.test(cx.slice(cx.offset, pos)) ? 3 : 0);
   return length === 0 ? -1 : cx.addElement(cx.elt("HTMLTag", pos, pos + length));
 }
 
