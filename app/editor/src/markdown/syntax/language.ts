@@ -2,7 +2,7 @@
 import { commonmarkLanguage, pasteURLAsLink } from "@codemirror/lang-markdown";
 import { Language, LanguageSupport, ParseContext } from "@codemirror/language";
 import type { Parser } from "@lezer/common";
-import { GFM, parseCode, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
+import { Autolink, parseCode, type MarkdownConfig, type MarkdownParser, Strikethrough, TaskList } from "@lezer/markdown";
 
 import { codeLanguage } from "../highlight/code-languages.ts";
 import { mayBeLink, plainBrackets } from "./brackets.ts";
@@ -12,6 +12,7 @@ import { frontMatter } from "./front-matter.ts";
 import { inlineExtensions } from "./inline-extensions.ts";
 import { largeBlockParsing } from "./large-blocks.ts";
 import { maths } from "./maths-syntax.ts";
+import { tables } from "./table-pipes.ts";
 import { designNames } from "../references/syntax.ts";
 import { IncrementalParser } from "./incremental-parser.ts";
 
@@ -33,7 +34,7 @@ const depthLimit: MarkdownConfig = {
 };
 
 /** The base parser, which reads blocks whole and does not parse fenced code. */
-export const markdown = asCommonMark((commonmarkLanguage.parser as MarkdownParser).configure([GFM, inlineExtensions, plainBrackets(mayBeLink), footnotes, maths, frontMatter, depthLimit, designNames]));
+export const markdown = asCommonMark((commonmarkLanguage.parser as MarkdownParser).configure([tables, TaskList, Strikethrough, Autolink, inlineExtensions, plainBrackets(mayBeLink), footnotes, maths, frontMatter, depthLimit, designNames]));
 
 /** Returns the grammar that a fence names. While it loads, the code is skipped and parsed later. */
 function codeParser(info: string): Parser | null {

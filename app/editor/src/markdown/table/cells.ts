@@ -32,8 +32,8 @@ export function parseRow(text: string, from: number): Row {
   const isOpened = text.startsWith("|");
   const cells: Cell[] = [];
   let start = isOpened ? 1 : 0;
-  for (const { 0: sign, index } of text.matchAll(/\\.|\|/g)) {
-    if (sign !== "|" || index < start) continue;
+  for (const { index } of text.matchAll(/(?<!\\)\|/g)) {
+    if (index < start) continue;
     cells.push(parseCell(text.slice(start, index), from + start));
     start = index + 1;
   }
@@ -64,7 +64,7 @@ export function alignOf(rule: string): Align {
 
 /** Returns the signs in a cell that are written with several characters: `\|` and `<br>`. */
 export function signsIn(text: string, from: number): TextRange[] {
-  const signs = [...text.matchAll(/\\.|<br\s*\/?>/gi)].filter(([sign]) => sign === "\\|" || sign.startsWith("<"));
+  const signs = [...text.matchAll(/\\(?!\\\|).|<br\s*\/?>/gi)].filter(([sign]) => sign === "\\|" || sign.startsWith("<"));
   return signs.map(({ 0: sign, index }) => ({ from: from + index, to: from + index + sign.length }));
 }
 

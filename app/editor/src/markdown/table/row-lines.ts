@@ -22,11 +22,7 @@ export function marginOf(line: string): string {
 
 /** Returns a row's cells, with or without its outer pipes. An escaped pipe is text. */
 export function splitRow(row: string): string[] {
-  const cells = [""];
-  for (const piece of row.match(/\\.?|\||[^\\|]+/g) ?? []) {
-    if (piece === "|") cells.push("");
-    else cells[cells.length - 1] += piece;
-  }
+  const cells = row.split(/(?<!\\)\|/);
   if (cells.length > 1 && cells.at(-1) === "") cells.pop();
   return cells.slice(row.startsWith("|") ? 1 : 0).map((cell) => cell.trim());
 }

@@ -4,14 +4,13 @@ import { ChangeSet, EditorSelection, EditorState, Transaction, type TransactionS
 import { isLive } from "../../basics/is-live.ts";
 import { caretCell, drawnGridAt, extendRow, shownRange } from "../caret.ts";
 import { type Change, clamp } from "../../../markdown/table/cells.ts";
-import { continuesVerbatim } from "../../../markdown/elements/verbatim.ts";
 import { clip } from "./clip.ts";
 import { type Edit, repairCell, repairGaps, tablesAround } from "./repair.ts";
 import { fitSelection } from "../selection.ts";
 
 /** Table commands write pipes on purpose, and say so in their user event. */
 const STRUCTURAL = /\.(table|row)$/;
-const LITERAL = /^input\.(type|replace|paste\.text)/;
+const LITERAL = /^(delete|input\.(type|replace|paste\.text))/;
 
 export const cellGuard = EditorState.transactionFilter.of((tr) => {
   const event = tr.annotation(Transaction.userEvent) ?? "";
@@ -26,7 +25,7 @@ export const cellGuard = EditorState.transactionFilter.of((tr) => {
   const isAsAsked =
     allowed.length === asked.length && allowed.every(({ from, to }, at) => from === asked[at]!.from && to === asked[at]!.to);
   const changes = isAsAsked ? tr.changes : state.changes(allowed);
-  const isLiteral = LITERAL.test(event) && state.facet(isLive) && !continuesVerbatim(state, asked[0]!.from);
+  const isLiteral = LITERAL.test(event) && state.facet(isLive);
   const repairs = repairsFor(state, allowed, { changes, doc: isAsAsked ? tr.newDoc : changes.apply(state.doc), isLiteral });
   const caret = allowed[0] ? allowed[0].from + allowed[0].insert.length : state.selection.main.head;
   const edit = isAsAsked ? tr : { ...kept, changes, selection: EditorSelection.cursor(caret) };
@@ -77,7 +76,9 @@ function atEdge(tr: Transaction, change: Change): TransactionSpec | null {
     if (shown.from <= change.from && change.to <= shown.to) return null;
     const inside = { from: clamp(change.from, shown), to: clamp(change.to, shown), insert: "" };
     const changes = state.changes(inside);
-    const repairs = changes.empty ? [] : repairCell(grid, inside, { changes, doc: changes.apply(state.doc) });
+    const repairs = changes.empty
+      ? []
+      : repairCell(grid, inside, { changes, doc: changes.apply(state.doc), isLiteral: state.facet(isLive) });
     return { changes: changes.compose(ChangeSet.of(repairs, changes.newLength)) };
   }
   const [first, last] = [state.doc.lineAt(change.from), state.doc.lineAt(change.to)];

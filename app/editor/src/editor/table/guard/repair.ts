@@ -9,8 +9,8 @@ import type { Grid } from "../../../markdown/table/grid.ts";
 export interface Edit {
   changes: ChangeSet;
   doc: Text;
-  /** Whether the inserted text is to be read as it stands. */
-  isLiteral?: boolean;
+  /** Whether the inserted text, and a backslash before the edit, are to be read as they stand. */
+  isLiteral: boolean;
 }
 
 export const BLANK_LINE = /^[\s>]*$/;
@@ -28,15 +28,15 @@ export function repairCell(grid: Grid, range: TextRange, { changes, doc, isLiter
   const repairs: Change[] = [];
   // Without its outer pipe an empty cell vanishes, and a first cell such as `- 1` begins a list.
   if (column === 0 && !row.isOpened && !/^\p{L}/u.test(text)) repairs.push(insertion(from, "| "));
-  // A space keeps a typed backslash from escaping the `\|` or `<br>` after it. A literal backslash gets its own escape later.
+  // A space keeps a typed backslash from escaping the `\|` or `<br>` after it. A literal backslash gets its own escape later, and needs none in code.
   const [start, end] = [changes.mapPos(range.from, -1) - from, changes.mapPos(range.to, 1) - from];
   const isEscaping = /^(\\\||<br)/i.test(text.slice(end)) && /(?<!\\)(\\\\)*\\$/.test(text.slice(0, end));
   if (isEscaping && !isLiteral) repairs.push(insertion(from + end, " "));
-  const spaced = isEscaping ? `${text.slice(0, end - 1)} ${text.slice(end)}` : text;
-  for (const { 0: sign, index } of spaced.matchAll(/\\.|\||\n/g)) {
-    if (sign === "|") repairs.push(insertion(from + index, "\\"));
-    if (sign === "\\|" && isLiteral && start <= index + 1 && index + 1 < end) repairs.push(insertion(from + index + 1, "\\"));
-    if (sign === "\n") repairs.push({ from: from + index, to: from + index + 1, insert: "<br>" });
+  for (const { 0: sign, index } of text.matchAll(/\\*\||\n/g)) {
+    const [at, backslashes] = [index + sign.length - 1, sign.length - 1];
+    const isNew = start <= at && at < end;
+    if (sign === "\n") repairs.push({ from: from + at, to: from + at + 1, insert: "<br>" });
+    else if (isNew ? isLiteral || backslashes % 2 === 0 : backslashes === 0) repairs.push(insertion(from + at, "\\"));
   }
   const hasPipeAfter = row.isClosed || column < row.cells.length - 1;
   if (hasPipeAfter && text.endsWith("\\")) repairs.push(insertion(to, " "));
