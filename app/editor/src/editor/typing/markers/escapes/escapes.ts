@@ -77,6 +77,10 @@ function placesOf({ after, changes, literal }: Written): TextRange[] {
 
 function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at: number) => boolean): number[] {
   const all = syntaxIn(state, tree, range);
+  const grown = lengtheningSigns(state, tree, range, all, isStray);
+  // Broken code is mended first, because a backslash among its words would show.
+  const backticks = grown.filter((at) => state.sliceDoc(at, at + 1) === "`");
+  if (backticks.length > 0) return backticks;
   const unwanted = all.filter((syntax) => strayRun(syntax, isStray).length > 0 && !isCellPipe(state, tree, syntax));
   // A new backslash pairs the rest of a row of backslashes anew.
   const follows = ({ name, from }: Syntax): boolean =>
@@ -92,16 +96,25 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
     firsts.size === 0 ? found : found.filter((syntax) => (firsts.get(textBlockAt(tree, syntax.from)?.from) ?? syntax) === syntax);
   const strays = sure.flatMap((syntax) => strayRun(syntax, isStray));
   if (strays.length > 0) return strays;
-  // A sign that lengthens a marker can break it without becoming syntax.
-  for (const { 0: signs, 1: sign, index } of state.sliceDoc(range.from, range.to).matchAll(/\\.|([*_~`$])\1+/g)) {
+  return grown.length > 0 ? grown : maskingBrackets(state.doc, tree, range, all).filter(isStray);
+}
+
+/** A sign that lengthens a marker can break the marker without becoming syntax. */
+function lengtheningSigns(
+  state: EditorState,
+  tree: Tree,
+  range: TextRange,
+  all: readonly Syntax[],
+  isStray: (at: number) => boolean,
+): number[] {
+  return Array.from(state.sliceDoc(range.from, range.to).matchAll(/\\.|([*_~`$])\1+/g)).flatMap(({ 0: signs, 1: sign, index }) => {
     const from = range.from + index;
-    if (!sign || !textBlockAt(tree, from)) continue;
+    if (!sign || !textBlockAt(tree, from)) return [];
     // Code whose closing marker has grown reaches on to the next code's marker.
-    if (sign !== "`" && all.some((syntax) => isInVerbatim(from, syntax) && syntax.from < from)) continue;
+    if (sign !== "`" && all.some((syntax) => isInVerbatim(from, syntax) && syntax.from < from)) return [];
     const plain = Array.from(signs, (_, at) => from + at).filter(isStray);
-    if (plain.length < signs.length) strays.push(...plain);
-  }
-  return strays.length > 0 ? strays : maskingBrackets(state.doc, tree, range, all).filter(isStray);
+    return plain.length < signs.length ? plain : [];
+  });
 }
 
 function strayRun({ signs }: Syntax, isStray: (at: number) => boolean): number[] {

@@ -77,8 +77,8 @@ function performGroup(tr: Transaction, edits: readonly Asked[]): Performed & { c
   const current = (): EditorState => (done.changes.empty ? before : before.update({ changes: done.changes, filter: false }).state);
   let touched = "";
   for (const { from, to, insert, input } of edits.toReversed()) {
-    // The next edit must not take the signs in or beside the last for markers.
-    if (/[*_~`[\]\\]/.test(touched)) add(escapesFor({ ...done, before, after: current(), meant: new Set(), loose: [] }));
+    // The next edit must not take the signs in or beside the last for syntax, which could hide markers.
+    if (/[*_~`$<>()[\]\\]/.test(touched)) add(escapesFor({ ...done, before, after: current(), meant: new Set(), loose: [] }));
     touched = input === "markdown" ? "" : before.sliceDoc(Math.max(0, from - 1), from) + insert + before.sliceDoc(to, to + 1);
     const [state, edit] = [current(), { from: done.changes.mapPos(from), to: done.changes.mapPos(to), insert }];
     // Pending formats apply at the caret, and not to matches elsewhere.
