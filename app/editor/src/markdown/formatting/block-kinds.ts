@@ -8,7 +8,7 @@ import { parseUpTo, textBlockAt } from "../elements/text-ranges.ts";
 const PREFIXES = { text: "", h1: "# ", h2: "## ", h3: "### ", bullets: "- ", numbers: "1. ", tasks: "- [ ] ", quote: "> " } as const;
 export type BlockKind = keyof typeof PREFIXES;
 
-const START = /^((?:[ \t]*> ?)*)([ \t]*)((?:[-+*]|\d{1,9}[.)])(?: +|$))?((?<=\S +)\[[ x]\] )?(#{1,6}(?: +|$))?/i;
+const START = /^((?:[ \t]*> ?)*)([ \t]*)((?:[-+*]|\d{1,9}[.)])(?: +|$))?(?:((?<=[-+*.)] +)\[[ x]\] )|(#{1,6}(?: +|$)))?/i;
 
 /** A long line that breaks in the middle of a sentence. Lines that somebody ended with Enter are converted one by one. */
 const WRAPPED = /^.{50,}[^.!?:\n]\n[ \t>]*\p{Ll}/mu;
