@@ -22,9 +22,9 @@ const ALERT = /^[\s>]+\[![a-z]+\]\s*$/i;
 /** Closing punctuation, and the quotes, brackets and markers that may follow it. */
 const SENTENCE_END = /[\p{Sentence_Terminal}:;…：；][\p{Pe}\p{Pf}\p{Pi}"'*_~`\s]*$/u;
 
-const setStarted = StateEffect.define<boolean>();
+export const setStarted = StateEffect.define<boolean>();
 
-/** Whether Enter has just put a blank line above the caret's line. It lasts while an underline may be being typed there. */
+/** Whether a key has just put a blank line above the caret's line. It lasts while an underline may be being typed there. */
 export const isJustStarted = StateField.define<boolean>({
   create: () => false,
   update(before, tr): boolean {

@@ -5,6 +5,7 @@ import type { SyntaxNode } from "@lezer/common";
 import { observeComposition } from "../../basics/input-method.ts";
 import { unescaped } from "../../preview/visible/spans.ts";
 import { isLive } from "../../basics/is-live.ts";
+import { setStarted } from "./enter.ts";
 import { blockOf, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 
 /** A line that may still become a list item, an underline or the second row of a table. */
@@ -59,15 +60,27 @@ function isInList(node: SyntaxNode | null): boolean {
   return node !== null && (node.name === "ListItem" || isInList(node.parent));
 }
 
+/** Only a list or a table can take the caret's line in without a blank line. */
+function isBesideItemOrRow(state: EditorState): boolean {
+  const line = state.doc.lineAt(state.selection.main.head);
+  return [neighbour(state, line, -1), neighbour(state, line, 1)].some(
+    (other) => other?.text.includes("|") || isInList(blockOf(state, other)),
+  );
+}
+
 const addGaps = EditorState.transactionFilter.of((tr) => {
   const state = tr.startState;
   const isWritten = tr.isUserEvent("input.paste") || (tr.isUserEvent("input.type") && !tr.isUserEvent("input.type.compose"));
   if (!isWritten || !state.field(isNewLine, false) || !state.selection.main.empty) return tr;
   const { from, to } = state.doc.lineAt(state.selection.main.head);
   const [first, last] = [tr.newDoc.lineAt(tr.changes.mapPos(from, -1)), tr.newDoc.lineAt(tr.changes.mapPos(to, 1))];
-  if (UNDECIDED.test(unescaped(first.text)) || isBlank(unescaped(last.text))) return tr;
+  const words = unescaped(first.text);
+  if ((UNDECIDED.test(words) && isBesideItemOrRow(state)) || isBlank(unescaped(last.text))) return tr;
   const changes = gapsAround(state, tr.newDoc, first, last);
-  return changes.length === 0 ? tr : [tr, { changes, sequential: true }];
+  // A finished underline removes the blank line above again.
+  const effects =
+    /^[\s>]*[-=]$/.test(words) && !isBlank(neighbour(state, state.doc.lineAt(from), -1)?.text ?? "") ? setStarted.of(true) : [];
+  return changes.length === 0 ? tr : [tr, { changes, effects, sequential: true }];
 });
 
 /** Returns the edit that makes room for an input method's words, which must not move while they are composed. */
