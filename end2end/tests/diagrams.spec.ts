@@ -77,7 +77,11 @@ test('a drawing shows or lists every label, and a wide one scrolls to the part t
   await expect(frames.locator('img')).toHaveCount(3)
   const drawn = await frames.locator('img').evaluateAll((images) => {
     const svgs = images.map((image) => decodeURIComponent((image as HTMLImageElement).src.replace(/^[^,]*,/, '')))
-    return svgs.map((svg) => new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement.textContent).join()
+    return svgs
+      .join()
+      .replace(/<[^>]*>/g, '')
+      .replaceAll('&lt;', '<')
+      .replaceAll('&gt;', '>')
   })
   for (const label of ['load >= 80', 'Set<Truck>', 'Client in F#', 'Load truck #9 twice']) expect(drawn).toContain(label)
   await expect(page.locator('.diagram-missing li')).toHaveText(['Skip the check'])
@@ -94,10 +98,35 @@ test('a drawing shows or lists every label, and a wide one scrolls to the part t
   await page.getByText('Is this the last?').click()
   await expect(marked).toBeInViewport({ ratio: 1 })
   await audit(page)
+  await frames
+    .first()
+    .locator('.diagram')
+    .evaluate((drawing) => drawing.scrollTo(0, 0))
+  await page.getByRole('button', { name: /^Show in the text/ }).click()
+  await expect(marked).toBeInViewport({ ratio: 1 })
   await page.emulateMedia({ media: 'print' })
   expect(await frames.first().evaluate((frame) => frame.querySelector('img')!.clientWidth <= frame.clientWidth)).toBe(true)
 
   await page.emulateMedia({ media: 'screen' })
   await open(page, team, 'write')
   await expect(page.locator('.cm-diagram .diagram-missing li')).toHaveText(['Skip the check'])
+})
+
+test('the second round opens at the commented box of a wide drawing, whose long source gives way to it', async ({ team }) => {
+  const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita')]
+  const [rita, steps] = [team.restClient(email), Array.from({ length: 30 }, (_, at) => `s${at} --> s${at + 1}[Station ${at + 1}]`)]
+  const { proposal } = await ann.createDesign(
+    'Routes',
+    `\`\`\`mermaid\nflowchart LR\n${steps.join('\n')}\n\`\`\`\n\n${'Words.\n\n'.repeat(30)}`,
+  )
+  await ann.send(proposal, email)
+  const thread = await rita.comment(proposal, 'Station 30', 'Is this the last?')
+  await rita.review(proposal, 1, 'request_changes', 'See my point.')
+  await ann.edit(proposal, 'Station 29', 'Depot')
+  await ann.reply(thread, 'It is.', 'done')
+  await ann.send(proposal)
+  await open(page, team, '')
+  await expect(page.locator('.is-box[data-marked]')).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Before', exact: true }).click()
+  expect(await page.locator('.diagram-views > :not([inert])').evaluate((drawing) => drawing.scrollLeft)).toBeGreaterThan(1000)
 })

@@ -4,6 +4,7 @@ import { expandAncestors, expandRange } from "../base/dom/dom.ts";
 import { revealSideways } from "../base/viewport/scroll.ts";
 import { firstIndex } from "./text/bisect.ts";
 import { foldOver, startOf, topOfRange } from "./text/geometry.ts";
+import { PART, revealPart } from "./text/parts.ts";
 import type { ThreadHighlights } from "./threads/marks.ts";
 import { isExact, runOf } from "./text/runs.ts";
 import { REMOVED, type TextSource } from "./text/text-source.ts";
@@ -77,6 +78,8 @@ export class RenderedText implements ShownText {
     // A wide table scrolls sideways by itself.
     const [cell, table] = [startOf(range).closest("td, th"), startOf(range).closest(".table")];
     if (cell && table) revealSideways(cell, table);
+    const part = startOf(range).closest(PART);
+    if (part) revealPart(part);
   }
 }
 

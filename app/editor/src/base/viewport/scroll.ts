@@ -60,10 +60,16 @@ export function scrollList(list: Element, by: number): void {
   list.scrollBy({ top: by, behavior: "instant" });
 }
 
-/** Scrolls a wide table or a row of tabs sideways, if that hides a part of an element. */
-export function revealSideways(element: Element | Range, row: Element): void {
+/** Scrolls a wide table or a row of tabs sideways, if that hides a part of an element or of `margin` px around. */
+export function revealSideways(element: Element | Range, row: Element, margin = 0): void {
   const [box, shown] = [element.getBoundingClientRect(), row.getBoundingClientRect()];
-  if (box.left < shown.left || box.right > shown.right) row.scrollLeft += box.left - shown.left - Math.max(0, shown.width - box.width) / 2;
+  if (box.left - margin >= shown.left && box.right + margin <= shown.right) return;
+  row.scrollLeft += box.left - shown.left - Math.max(0, shown.width - box.width) / 2;
+}
+
+/** Scrolls a row as far sideways as another row is, in proportion to their widths. */
+export function alignSideways(row: Element, other: Element): void {
+  row.scrollLeft = (other.scrollLeft / Math.max(1, other.scrollWidth - other.clientWidth)) * (row.scrollWidth - row.clientWidth);
 }
 
 /** Returns how far to scroll down for a box to be inside a band. */

@@ -81,7 +81,7 @@ function errorElement({ error, line }: Failure, source: string, hasDrawing: bool
 }
 
 function firstLine(source: string): string {
-  const line = source.split("\n").find((text) => text.trim() !== "" && !text.trim().startsWith("%%"));
+  const line = source.replace(/^\s*---\n.*?\n---/s, "").split("\n").find((text) => text.trim() !== "" && !text.trim().startsWith("%%"));
   return line?.trim() ?? "empty";
 }
 

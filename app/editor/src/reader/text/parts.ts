@@ -1,4 +1,5 @@
 /** The boxes, arrows and messages of a text's diagrams, as far as threads need them. `diagrams/` draws them, and loads on demand. */
+import { revealSideways } from "../../base/viewport/scroll.ts";
 import type { Optional } from "../../base/contract/variants.ts";
 import type { SignedPart } from "../../base/contract/generated.ts";
 
@@ -42,4 +43,13 @@ export function layersIn(element: Element | null | undefined): Layer[] {
 /** Returns the element of the part at a point of the window. */
 export function partAt(x: number, y: number): Element | null {
   return layersIn(document.elementFromPoint(x, y)?.closest(".diagram, .model-picture"))[0]?.at(x, y) ?? null;
+}
+
+/** The width of an edge that fades, in px. */
+const FADE = 48;
+
+/** Scrolls a wide drawing sideways to a part or its sign, clear of the edges that fade. */
+export function revealPart(part: Element): void {
+  const drawing = part.closest(".diagram, .model-picture");
+  if (drawing) revealSideways(part, drawing, FADE);
 }

@@ -1,10 +1,9 @@
 /** Highlights threads' passages in the rendered text, and tells where they are. */
-import { revealSideways } from "../../base/viewport/scroll.ts";
 import type { Emit, ReadThread } from "../../base/contract/contract.ts";
 import { frameDrawing, lookOf, paint } from "../../embeds/marks/highlights.ts";
 import { expandRange } from "../../base/dom/dom.ts";
 import { foldOver, startOf, topOfRange } from "../text/geometry.ts";
-import { PART, partAt } from "../text/parts.ts";
+import { PART, partAt, revealPart } from "../text/parts.ts";
 import { PassageLinks } from "./passage-links.ts";
 import { blockOf, locate, type ShownPassage } from "./passages.ts";
 import type { TextSource } from "../text/text-source.ts";
@@ -15,6 +14,7 @@ export class ThreadHighlights {
   readonly #links: PassageLinks;
   #passages = new Map<string, ShownPassage>();
   #active = "";
+  #activePart: Element | null = null;
   #current: Element | null = null;
   /** The threads whose passages were opened. Once is enough, so that a reader can close them again. */
   readonly #revealed = new Set<string>();
@@ -51,15 +51,14 @@ export class ThreadHighlights {
 
   setActive(id: string): void {
     if (this.active?.drawing) frameDrawing(this.active.drawing, null);
-    const isChosen = id !== this.#active;
     this.#active = id;
     const { active } = this;
     paint("active", active?.painted ?? []);
     for (const { thread, drawing } of this.#passages.values()) if (drawing && !thread.resolved) frameDrawing(drawing, lookOf(thread));
-    if (active?.drawing?.matches(PART)) {
-      frameDrawing(active.drawing, "active");
-      if (isChosen) revealSideways(active.drawing, active.drawing.closest(".diagram, .model-picture")!);
-    }
+    const part = active?.drawing?.matches(PART) ? active.drawing : null;
+    if (part) frameDrawing(part, "active");
+    if (part && part !== this.#activePart) revealPart(part);
+    this.#activePart = part;
     const block = active ? blockOf(active) : null;
     if (block === this.#current) return;
     this.#current?.removeAttribute("data-current");

@@ -36,6 +36,11 @@ export function restoreHold(): void {
   current?.correct();
 }
 
+/** Call before the layout changes. A page that becomes shorter scrolls by itself, which would otherwise end the hold. */
+export function unsettleHold(): void {
+  current?.unsettle();
+}
+
 /** Whether the page still stands where a link or a key has put it. */
 export function isHolding(): boolean {
   return current !== null;
@@ -66,6 +71,12 @@ class Pin {
     this.#abort.abort();
     this.#resized.disconnect();
     cancelAnimationFrame(this.#frame);
+  }
+
+  unsettle(): void {
+    cancelAnimationFrame(this.#frame);
+    this.#calm = 0;
+    this.#frame = requestAnimationFrame(this.#settle);
   }
 
   readonly #settle = (): void => {

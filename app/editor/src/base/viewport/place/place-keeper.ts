@@ -1,6 +1,6 @@
 /** Tells and restores the reading position, in the same way for the reader and the editor. */
 import type { Position } from "../../contract/contract.ts";
-import { hold, isHolding } from "./pin.ts";
+import { hold, isHolding, unsettleHold } from "./pin.ts";
 import { keepOnResize } from "./resize.ts";
 import { storeReviewPosition } from "./resume.ts";
 import { leaveText, storePosition } from "./return.ts";
@@ -30,7 +30,8 @@ let newest: PlaceKeeper | null = null;
 /** Call before a drawing changes its height, but not during an update of the editor. The caret or open passage below then stays. */
 export function holdBelow(drawing: Element): void {
   const { top, bottom } = drawing.getBoundingClientRect();
-  if (!isHolding() && bottom > 0 && top < innerHeight) newest?.holdLandmark(drawing);
+  if (isHolding()) unsettleHold();
+  else if (bottom > 0 && top < innerHeight) newest?.holdLandmark(drawing);
 }
 
 export class PlaceKeeper {

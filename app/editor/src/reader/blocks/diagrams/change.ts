@@ -8,8 +8,9 @@ import { whenNear } from "../../../embeds/diagrams/when-near.ts";
 import { isDark } from "../../../base/dom/color-scheme.ts";
 import { createButton, createEl, setAttrs } from "../../../base/dom/dom.ts";
 import { holdBelow } from "../../../base/viewport/place/place-keeper.ts";
+import { alignSideways } from "../../../base/viewport/scroll.ts";
 import { frameDiagram } from "../../pictures/enlarge.ts";
-import { type Part, partsOf } from "../../text/parts.ts";
+import { type Part, partsOf, revealPart } from "../../text/parts.ts";
 import { type DrawnPart, matchParts } from "./match.ts";
 import { type DiagramActions, Pointing, SIGN_WORDS } from "./pointing.ts";
 import { drawInPlace, type ShownDiagram } from "./single.ts";
@@ -48,6 +49,8 @@ export function drawChange(both: HTMLElement, actions: DiagramActions): ShownDia
       now.parentElement!.after(...missingNotice([...new Set([...union.drawn.missing, ...current.drawn.missing])]));
       frame.toggleAttribute("data-dark", isDark());
       pointing = new Pointing(now, union.parts, union.drawn, actions);
+      const firstChange = now.querySelector(".diagram-sign");
+      if (firstChange) revealPart(firstChange);
     } else {
       restore();
       sides = sources.map((pre) => drawInPlace(pre, actions));
@@ -81,6 +84,7 @@ function frameChange(now: HTMLElement, before: HTMLElement, { lines }: ShownChan
   ];
   const choose = (chosen: number): void => {
     for (const [index, view] of [now, before].entries()) {
+      if (view.inert && index === chosen) alignSideways(view, view === now ? before : now);
       view.inert = index !== chosen;
       choice.children[index]!.ariaPressed = String(index === chosen);
     }

@@ -3,9 +3,9 @@ import { loadNow } from "../../../base/net/chunks.ts";
 import { mayCompose } from "../../../embeds/passage/actions.ts";
 import { setAttrs } from "../../../base/dom/dom.ts";
 import { announce } from "../../../base/dom/toast.ts";
-import { revealNearest, revealSideways } from "../../../base/viewport/scroll.ts";
+import { revealNearest } from "../../../base/viewport/scroll.ts";
 import { FRAME } from "../../text/geometry.ts";
-import { type Layer, layers, partPassages, smallestAround } from "../../text/parts.ts";
+import { type Layer, layers, partPassages, revealPart, smallestAround } from "../../text/parts.ts";
 import { isRemoved } from "../../text/text-source.ts";
 import type { DrawnPart } from "./match.ts";
 import { Overlay, type Size } from "./overlay.ts";
@@ -35,6 +35,8 @@ export class Pointing implements Layer {
   readonly #actions: DiagramActions;
   readonly #isOldDrawing: boolean;
   readonly #abort = new AbortController();
+  /** A first card takes room from the frame, which must not hide the part that the card is about. */
+  readonly #resized = new ResizeObserver(() => this.#overlay.selected && revealPart(this.#elementOf(this.#overlay.selected)));
 
   constructor(host: HTMLElement, parts: DrawnPart[], size: Size, actions: DiagramActions) {
     this.#overlay = new Overlay(parts, size);
@@ -51,6 +53,7 @@ export class Pointing implements Layer {
     });
     layers.set(host.appendChild(element), this);
     host.removeAttribute("tabindex");
+    this.#resized.observe(host);
     element.addEventListener("keydown", this.#onKey);
     host.addEventListener("click", this.#onClick, { signal });
     for (const type of ["pointermove", "pointerleave"] as const) host.addEventListener(type, this.#onMove, { signal });
@@ -78,6 +81,7 @@ export class Pointing implements Layer {
 
   stop(): void {
     this.#abort.abort();
+    this.#resized.disconnect();
     this.#overlay.element.remove();
   }
 
@@ -125,7 +129,7 @@ export class Pointing implements Layer {
       const shown = this.#elementOf(part);
       this.#overlay.select(part);
       revealNearest(shown, MARGIN);
-      revealSideways(shown, this.#host);
+      revealPart(shown);
       const facts = [
         part.name,
         part.sign && SIGN_WORDS[part.sign],
