@@ -15,6 +15,8 @@ use crate::names;
 pub const NOT_CONVERTED: &str = "It has callouts or links of Notion, Obsidian or Outline, which will show as they are typed. \
                                  To convert them, import a zip of the folder instead of the checkout.";
 
+const HIDDEN_REMARK: &str = "Obsidian hides the words between %% and %%, but here every reader will see them.";
+
 pub struct Converted {
     pub text: String,
     /// What was converted, and what could not be.
@@ -24,7 +26,7 @@ pub struct Converted {
 /// Returns `None` for a text that has nothing to convert. `paths` are those of the whole archive.
 pub fn convert(path: &str, original: &str, paths: &Paths) -> Option<Converted> {
     let is_notions = names::split_notion_id(names::stem(file_path::name(path))).is_some();
-    let is_marked = is_notions || ["[[", ":::", "<aside>", "[!", "\n\\", "notion."].iter().any(|sign| original.contains(sign));
+    let is_marked = is_notions || ["[[", ":::", "<aside>", "[!", "\n\\", "notion.", "%%"].iter().any(|sign| original.contains(sign));
     if !is_marked || FileKind::of(path) != FileKind::Markdown {
         return None;
     }
@@ -35,10 +37,16 @@ pub fn convert(path: &str, original: &str, paths: &Paths) -> Option<Converted> {
     }
     let (text, mut warnings) = links::convert(path, &text, paths);
     let is_changed = text != plain;
+    warnings.extend(has_hidden_remark(&text).then(|| HIDDEN_REMARK.to_owned()));
     if is_changed {
         warnings.insert(0, "Its callouts, properties or links between pages were converted to standard Markdown.".into());
     }
     (!warnings.is_empty()).then(|| Converted { text: if is_changed { text } else { original.into() }, warnings })
+}
+
+fn has_hidden_remark(text: &str) -> bool {
+    let verbatim = Verbatim::of(text);
+    text.match_indices("%%").filter(|(at, _)| !verbatim.contains(*at)).count() > 1
 }
 
 /// Notion writes a page's properties as the lines of one paragraph under the title.

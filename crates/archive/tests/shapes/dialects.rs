@@ -50,6 +50,13 @@ fn callouts_become_alerts_and_properties_a_list() {
 }
 
 #[test]
+fn a_remark_that_obsidian_hides_is_named() {
+    let (text, warnings) = converted("One.md", "We ship. %%Or not.%%");
+    assert!(text == "We ship. %%Or not.%%" && warnings[0].contains("every reader will see them"), "{warnings:?}");
+    assert!(converted("One.md", "```mermaid\n%% a\n%% b\n```\n").1.is_empty());
+}
+
+#[test]
 fn standard_markdown_and_code_stay_byte_for_byte() {
     let text = "[![a](b.png)](c) [[1]](https://example.org) `[[Notes]]` [[bin]]\r\n\r\n> [!NOTE]\r\n> a\\\r\n\\\r\nb\r\n\r\n```\r\n:::tip\r\n:::\r\n```\r\n:::note\r\n";
     assert!(convert("a/One.md", text, &Paths::new(&["a/Notes.md".to_owned()])).is_none());
