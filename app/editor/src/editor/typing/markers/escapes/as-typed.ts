@@ -20,7 +20,8 @@ export function keepAsTyped(tr: Transaction): Transaction | TransactionSpec | re
   if (!(tr.docChanged || taken) || !/^(input|delete|move)/.test(tr.annotation(Transaction.userEvent) ?? "") || editedSource(tr)) return tr;
   const literal = tr.effects.flatMap((effect) => (effect.is(literalText) ? [effect.value] : []));
   const typed = tr.isUserEvent("input.type") && literal.length === 1 ? literal[0]! : null;
-  const text = typed ? tr.newDoc.sliceString(typed.from, typed.to) : "";
+  // A table has written the backslash before a typed pipe.
+  const text = typed ? tr.newDoc.sliceString(typed.from, typed.to).replace(/^\\\|$/, "|") : "";
   const last = tr.startState.field(lastConversion, false);
   if (last?.refutedBy?.test(text)) return typeAfterSigns(tr.startState, last, text);
   if (typed && isAmongWords(tr, typed)) return tr;
