@@ -27,6 +27,8 @@ test("lines change their kind, and stay apart from their neighbours", () => {
     ["## «1. A» ##", "text", "«1\\. A»"],
     ["«1\\. A»", "h2", "## «1. A»"],
     ["«a»\nb\n===", "h2", "## «a» b"],
+    ["> [x] «a»", "text", "[x] «a»"],
+    ["- [ ] # «a»", "bullets", "- \\# «a»"],
     ["* a\n* «b»", "tasks", "* a\n* [ ] «b»"],
     ["1. a\n   b\n- «c»", "numbers", "1. a\n   b\n2. «c»"],
     [`${WRAPPED}\nand «goes» on.`, "bullets", `- ${WRAPPED}\n  and «goes» on.`],
