@@ -45,6 +45,6 @@ printf '\r\nThe second copy is for audits.\r\n' >>ledger.md
 says 'Lines added: 2. Lines removed: 0.' "$client" push ledger.md
 says Answered "$client" reply 1 --done 'For audits.'
 "$client" send ledger.md
-says 'Wait: ' bash -c '"$0" gate D-1; [ $? = 1 ]' "$client"
+says 'Wait: ' bash -c '"$0" gate payments/D-1 --server "$1"; [ $? = 1 ]' "$client" "$url"
 says 'Logged out' "$client" logout "$url"
 echo 'The round has passed.'
