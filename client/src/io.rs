@@ -40,6 +40,7 @@ pub(crate) fn replace(file: &Path, bytes: &[u8]) -> Result<()> {
 
 /// Does the same, but gives a new file the usual permissions.
 pub(crate) fn replace_shared(file: &Path, bytes: &[u8]) -> Result<()> {
+    #[cfg_attr(not(unix), expect(unused_mut, reason = "only Unix has file modes"))]
     let mut builder = Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
