@@ -141,7 +141,9 @@ fn value_or_file(name: &str, folder: &Path, get: impl Fn(&str) -> Option<Found>)
 /// Reads a file that holds one value. A path that does not exist is not shown, because it may be the secret itself, set by mistake.
 fn read_secret(path: &Path, place: &str) -> Result<Found, ConfigError> {
     let shown = if path.exists() { path.display().to_string() } else { "a file".into() };
-    let failed = |why: &str| ConfigError(format!("{place} names {shown}, which {why}. Name a file that this user can read and that holds only the value."));
+    let failed = |why: &str| {
+        ConfigError(format!("{place} names {shown}, which {why}. Name a file that this user can read and that holds only the value."))
+    };
     let text = file::read_text(path).map_err(|error| failed(&format!("cannot be read: {error}")))?;
     match text.trim_end_matches(['\r', '\n']) {
         "" => Err(failed("is empty")),
