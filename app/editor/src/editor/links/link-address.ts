@@ -1,6 +1,5 @@
 /** Turns what somebody types into the link field into an address. */
 import { designUrl, parseDesignName } from "../../markdown/references/names.ts";
-import { linkDestination } from "../../markdown/formatting/link.ts";
 
 /** A name with a dot or a port, or an IP address, up to where its path begins. */
 const HOST = /^(?:(?:[\p{L}\d-]+\.)+(?:\p{L}{2,}|\d+)(?::\d+)?|[\p{L}\d-]+:\d+|localhost)(?=[/?#]|$)/u;
@@ -15,9 +14,4 @@ export function completeAddress(typed: string, team: string | null): string | nu
   if (design !== null && team !== null) return designUrl(team, design);
   if (/^[^\s/:?#@]+@[^\s/@]+\.[^\s/@]+$/.test(address)) return `mailto:${address}`;
   return HOST.test(address) && !FILE.test(address) ? `https://${address}` : address;
-}
-
-/** Writes an address so that nothing in it ends the link or a table's cell. */
-export function writeAddress(address: string): string {
-  return linkDestination(address.replace(/[<>\\|`]/g, encodeURIComponent).replace(/&(?=#?\w+;)/g, "\\&"));
 }

@@ -13,7 +13,8 @@ import { SHORTCUTS } from "../../base/keys/registry.ts";
 import { createEl, createIcon, setAttrs } from "../../base/dom/dom.ts";
 import { isMac } from "../../base/dom/platform.ts";
 import { focusInPlace } from "../../base/viewport/focus.ts";
-import { completeAddress, writeAddress } from "./link-address.ts";
+import { writeAddress } from "../../markdown/formatting/link.ts";
+import { completeAddress } from "./link-address.ts";
 import { isVerbatim } from "../../markdown/elements/verbatim.ts";
 
 /** Nodes that a bracket in their middle would break. */

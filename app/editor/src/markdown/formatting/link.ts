@@ -7,3 +7,8 @@ export function markdownLink(text: string, url: string): string {
 export function linkDestination(url: string): string {
   return /[()\s]/.test(url) ? `<${url}>` : url;
 }
+
+/** Writes an address so that nothing in it ends the link or a table's cell. */
+export function writeAddress(address: string): string {
+  return linkDestination(address.replace(/[<>\\|`]/g, encodeURIComponent).replace(/&(?=#?\w+;)/g, "\\&"));
+}

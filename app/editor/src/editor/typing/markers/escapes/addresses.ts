@@ -1,7 +1,7 @@
 /** A bare address ends at a backslash, so one that needed an escape would lead elsewhere. It is written as a link once it is complete. */
 import type { ChangeSet, ChangeSpec, EditorState, Transaction, TransactionSpec } from "@codemirror/state";
 
-import { writeAddress } from "../../../links/link-address.ts";
+import { writeAddress } from "../../../../markdown/formatting/link.ts";
 import { escapesFor, treeUpTo } from "./escapes.ts";
 import { hiddenSpans, unescaped } from "../../../preview/visible/spans.ts";
 
