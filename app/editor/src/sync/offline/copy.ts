@@ -32,6 +32,7 @@ export class OfflineCopy {
   #flushTimer: ReturnType<typeof setTimeout> | undefined;
   #lastId = 0;
   #isRevoked = false;
+  #hasChanges = false;
   /** The time of the last full sync, if not yet stored. */
   #syncedAt: number | null = null;
   readonly #labelUpdate: LabelUpdate = {};
@@ -110,7 +111,11 @@ export class OfflineCopy {
 
   /** Starts storing a local change until `markCommitted` is called for it. */
   addLocal(id: string, update: Uint8Array): void {
-    if (this.#store && this.#allowed) void this.#write(this.#store, { proposal: this.#proposal, id, update });
+    if (!this.#store || !this.#allowed) return;
+    // The text must be stored before its first change, or a later page could not tell what the change replaced.
+    if (!this.#hasChanges) void this.flush();
+    this.#hasChanges = true;
+    void this.#write(this.#store, { proposal: this.#proposal, id, update });
   }
 
   async #write(store: OfflineStore, row: UnsentRow): Promise<void> {

@@ -37,6 +37,19 @@ test("a complete text stays a copy even if the connection is lost before it is s
   await second.copy.close();
 });
 
+test("a change that is stored has its text with it, even if the page ends at once", async () => {
+  const account = newAccount();
+  const server = new Y.Doc();
+  server.getText("content").insert(0, "whole");
+  const first = await visit(account);
+  Y.applyUpdate(first.doc, Y.encodeStateAsUpdate(server), "server");
+  first.text.insert(5, " text");
+  await first.written();
+  const second = await visit(account, "p", { away: true });
+  assert.deepEqual([second.found, second.text.toString()], [true, "whole text"]);
+  for (const { copy } of [first, second]) await copy.close();
+});
+
 test("an acknowledged change stays as text and is no longer counted", async () => {
   const account = newAccount();
   const first = await visit(account);
