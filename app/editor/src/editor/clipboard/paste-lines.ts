@@ -4,7 +4,7 @@ import type { SyntaxNode } from "@lezer/common";
 
 import { parseUpTo } from "../../markdown/elements/text-ranges.ts";
 import { HARD_BREAK } from "../typing/paragraphs/lines.ts";
-import { contentOf, marginOf } from "../../markdown/table/row-lines.ts";
+import { contentOf, marginOf, prefixOf } from "../../markdown/table/row-lines.ts";
 import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
 
 /** Returns the text to insert at a position: its lines stay lines, its blank lines part paragraphs, and all stay in their list item or quote. */
@@ -18,7 +18,7 @@ export function withLineBreaks(state: EditorState, at: number, text: string): st
   // Code and formulas write their own margins.
   if (continuesVerbatim(state, at) && !blocks.includes("InlineCode") && !blocks.includes("URL")) return text;
   // The filters expect no more quote marks than the line has.
-  const margin = /^[\s*+\d.)-]*>/.test(before) ? marginAt(state, at) : marginAt(state, at).replace(/>.*/, "");
+  const margin = prefixOf(before).includes(">") ? marginAt(state, at) : marginAt(state, at).replace(/>.*/, "");
   const lines = text.split("\n");
   // A heading has only one line.
   if (blocks.some((name) => name.includes("Heading")) && lines[1]?.trim()) lines.splice(1, 0, "");

@@ -56,7 +56,8 @@ function parseRows(text: string, like: Line): string[] | null {
   const model = contentOf(like.text);
   const fits = (row: string): boolean => splitRow(row).length === splitRow(model).length;
   const isRow = (row: string): boolean => {
-    if (row === "|") return false;
+    // Alone and without words, `||` is the sign for "or".
+    if (row === "|" || (rows.length === 1 && /^[| ]+$/.test(row) && row.includes("||"))) return false;
     // Without outer pipes, `a | b` is a cell's text unless the table is written that way.
     if (!row.startsWith("|")) return splitRow(row).length > 1 && (isDelimiterRow(rows[1] ?? "") || (!model.startsWith("|") && fits(row)));
     // So is `|x|`.

@@ -1,4 +1,5 @@
 /** A list cannot begin with an empty item directly below words: Read would take the marker for an underline or a word. A blank line stands between them until the item has words. */
+import { syntaxTree } from "@codemirror/language";
 import {
   type ChangeSpec,
   EditorState,
@@ -11,6 +12,7 @@ import {
   Transaction,
 } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView } from "@codemirror/view";
+import type { SyntaxNode } from "@lezer/common";
 
 import { alsoConverted } from "../markers/conversions/take-back.ts";
 import { fenceAt } from "../markers/edges/fence.ts";
@@ -62,17 +64,26 @@ function closeGap(state: EditorState, gap: Line): ChangeSpec[] {
   return isItem && !needsGap(closed, line) ? [changes] : [];
 }
 
+/** Returns the end of the innermost item around a position, or the position if no item is around it. */
+function itemEnd(state: EditorState, at: number): number {
+  let node: SyntaxNode | null = syntaxTree(state).resolve(at, 1);
+  while (node && node.name !== "ListItem") node = node.parent;
+  return node?.to ?? at;
+}
+
 const keepItems = EditorState.transactionFilter.of((tr) => {
   const event = tr.annotation(Transaction.userEvent) ?? "";
   if (!tr.docChanged || !/^(input|delete|move)/.test(event) || tr.isUserEvent("input.type.compose") || !tr.startState.facet(isLive))
     return tr;
   const empty = new Map<number, Line>();
-  tr.changes.iterChangedRanges((_from, _to, start, end) => {
+  tr.changes.iterChangedRanges((from, to, start, end) => {
     const line = tr.newDoc.lineAt(end);
     // A marker in literal text is about to be escaped.
     if (event.endsWith(".text") && start <= line.from) return;
-    for (const near of [line, tr.newDoc.line(Math.min(line.number + 1, tr.newDoc.lines))])
-      if (EMPTY_ITEM.test(near.text)) empty.set(near.from, near);
+    // An item that loses its marker leaves its last paragraph directly above the next item.
+    const last = from < to ? tr.newDoc.lineAt(tr.changes.mapPos(itemEnd(tr.startState, to))) : line;
+    const below = [line, last].map(({ number }) => tr.newDoc.line(Math.min(number + 1, tr.newDoc.lines)));
+    for (const near of [tr.newDoc.lineAt(start), line, ...below]) if (EMPTY_ITEM.test(near.text)) empty.set(near.from, near);
   });
   if (empty.size === 0 && tr.startState.field(addedGaps).length === 0) return tr;
   const { state } = tr;

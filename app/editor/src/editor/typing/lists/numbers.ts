@@ -52,7 +52,8 @@ function fixFirstNumber(state: EditorState, at: number, marker: string): ChangeS
   const [, margin, number] = /^([ \t>]*)(\d+[.)]) /.exec(line.text) ?? [];
   if (margin === undefined || number === undefined) return [];
   const from = line.from + margin.length;
-  return listAt(state, from + number.length) ? [] : { from, to: from + number.length, insert: marker };
+  // A number before the list's start belongs to the words that the first item was joined to.
+  return at > from + number.length || listAt(state, from + number.length) ? [] : { from, to: from + number.length, insert: marker };
 }
 
 /** Returns the list whose marker ends at a position. */

@@ -14,7 +14,7 @@ import { isLive } from "../../basics/is-live.ts";
 import { itemAfter } from "../lists/new-item.ts";
 import type { TextRange } from "../../../markdown/elements/text-ranges.ts";
 import { contentOf, isDelimiterRow, splitRow } from "../../../markdown/table/row-lines.ts";
-import { unescaped } from "../../preview/visible/spans.ts";
+import { inlineMarkers, skip, unescaped } from "../../preview/visible/spans.ts";
 import { afterMargin, blockOf, isAtEdge, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from "./lines.ts";
 
 /** The name of an alert needs its words on the next line. */
@@ -67,19 +67,30 @@ function firstEnter(state: EditorState): TransactionSpec | null {
   const first = state.doc.lineAt(block.from);
   const [isAtStart, isAtEnd] = [isAtEdge(state, from, -1), isAtEdge(state, to, 1)];
   const isWrapped = isAtEnd && to <= line.to && block.to > line.to;
-  if (block.parent?.name === "ListItem" && block.parent.from >= first.from) {
-    if (empty && line.from === first.from && !isWrapped) return null;
-    const range = { from: isAtStart && line.from > first.from ? line.from - 1 : from, to };
-    return itemAfter(state, block.parent, isWrapped ? { from, to: afterMargin(neighbour(state, line, 1)!) } : range);
+  const below = isWrapped ? neighbour(state, line, 1)! : null;
+  if (block.parent?.name === "ListItem" && isFirstInItem(state, block)) {
+    const isOnMarkerLine = block.parent.from >= line.from;
+    // CodeMirror would leave a marker without its space, and below a paragraph a lone dash is an underline.
+    const isBeforeWords = block.name === "Paragraph" && skip(inlineMarkers(state, from), from, false) <= block.from;
+    if (empty && isOnMarkerLine && !isWrapped && !isBeforeWords) return null;
+    const range = { from: isAtStart && !isOnMarkerLine ? line.from - 1 : from, to };
+    return itemAfter(state, block.parent, below ? { from, to: afterMargin(below) } : range);
   }
   // A later line that lacks its margin would leave its quotation or item.
-  const isLazy = line.from > first.from && block.parent?.name !== "Document" && !line.text.startsWith(marginOf(first));
-  if (isAtStart && isLazy) return blankLine(state, block, { from: line.from - 1, to });
+  const isLazy = (other: Line): boolean =>
+    other.from > first.from && block.parent?.name !== "Document" && !other.text.startsWith(marginOf(first));
+  if (isAtStart && isLazy(line)) return blankLine(state, block, { from: line.from - 1, to });
+  if (below && isLazy(below) && isParagraph(block)) return blankLine(state, block, { from, to: afterMargin(below) });
   if (isAtStart || ALERT.test(line.text)) return null;
   if (!isParagraph(block)) return afterHeading(state, block, isAtEnd);
   // A line that begins with a pipe may be a table's first row, and the end of a wrapped line has one line break already. `gaps.ts` does the rest.
   const mayBeRow = isAtEnd && line.from === first.from && state.sliceDoc(block.from, block.from + 1) === "|";
   return mayBeRow || isWrapped ? null : blankLine(state, block, { from, to });
+}
+
+/** An item's first words may begin on the line below its marker. */
+function isFirstInItem(state: EditorState, block: SyntaxNode): boolean {
+  return isBlank(state.sliceDoc(block.parent!.firstChild!.to, block.from));
 }
 
 function afterHeading(state: EditorState, heading: SyntaxNode, isAtEnd: boolean): TransactionSpec | null {

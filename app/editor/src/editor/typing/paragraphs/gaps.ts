@@ -22,8 +22,8 @@ export const isNewLine = StateField.define<boolean>({
     const [old, line] = [tr.startState.doc.lineAt(tr.startState.selection.main.head), tr.newDoc.lineAt(tr.newSelection.main.head)];
     if (tr.changes.mapPos(old.from) !== line.from) return isBlank(line.text);
     if (!UNDECIDED.test(unescaped(line.text))) return before && (!tr.docChanged || tr.isUserEvent("input.type.compose"));
-    const isErased = tr.annotation(Transaction.userEvent)?.startsWith("delete.") === true;
-    return before || (isBlank(line.text) && !isBlank(old.text) && !isErased);
+    const isRewritten = tr.isUserEvent("input.type") || tr.annotation(Transaction.userEvent)?.startsWith("delete.") === true;
+    return before || (isBlank(line.text) && !isBlank(old.text) && !isRewritten);
   },
 });
 

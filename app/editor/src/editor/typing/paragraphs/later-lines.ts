@@ -25,6 +25,9 @@ export const joinLaterLines = EditorState.transactionFilter.of((tr) => {
     for (const { 0: text, index } of state.sliceDoc(to, paragraph.to).matchAll(isInHeading ? / *\n[ \t>]*/g : /(?<=\n)[ \t>]+/g))
       if (text !== insert)
         changes.push({ from: tr.changes.mapPos(to + index, 1), to: tr.changes.mapPos(to + index + text.length, 1), insert });
+    // The next paragraph's leading spaces would indent that paragraph into the item too.
+    const next = insert.startsWith("  ") && paragraph.parent!.name === "Document" ? paragraph.nextSibling : null;
+    if (isParagraph(next)) changes.push({ from: tr.changes.mapPos(state.doc.lineAt(next.from).from), to: tr.changes.mapPos(next.from) });
   });
   return changes.length === 0 ? tr : [tr, { changes, sequential: true }];
 });

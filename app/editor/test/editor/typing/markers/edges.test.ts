@@ -247,6 +247,8 @@ test("an empty item directly below words is an item in Read too", () => {
     ["- a^", "\n⇥⇥b", "- a\n  - b^"],
     ["- a\n  - b^\n  - c", "⌫", "- a\n\n  - ^\n  - c"],
     ["a\n- «b»", "⌫c", "a\n- c^"],
+    ["a\n- ^b", "\n", "a\n\n- \n- ^b"],
+    ["a\n1. **^b**", "\n", "a\n\n1. \n2. **^b**"],
     ["- a\n\n  - b^", "⌫c", "- a\n\n  - c^"],
     ["- a\n  ^", "- ⌫", "- a\n\n  \\- ^"],
     ["- a\n  - b^", "\n", "- a\n  - b\n  - ^"],

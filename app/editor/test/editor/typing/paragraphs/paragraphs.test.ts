@@ -73,6 +73,8 @@ test("Enter starts a paragraph, and a second Enter adds no second blank line", (
     ["- a^", "⏎b⏎⏎c", "- a\n- b\n\nc^"],
     ["1. a\n   b^\n2. d", "⏎c", "1. a\n   b\n2. c^\n3. d"],
     ["- a^\n  b", "⏎", "- a\n- ^b"],
+    ["1. a\n2.\n   ^b", "⏎", "1. a\n2.\n3. ^b"],
+    ["> a^\nb", "⏎c", "> a\n>\n> c^b"],
     ["- [x] a«b»c", "⏎", "- [x] a\n- [ ] ^c"],
     ["- a\n\n  b^", "⏎c⏎⏎d", "- a\n\n  b\n\n  c\n\nd^"],
     ["Keep it <p99 of last week.^", "⏎b", "Keep it <p99 of last week.\n\nb^"],

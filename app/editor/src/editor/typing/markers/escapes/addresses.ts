@@ -49,6 +49,9 @@ function isBare(state: EditorState, from: number, to: number): boolean {
   const spans = hiddenSpans(state, from, to);
   // Before a bracket, a plain sign could close emphasis.
   if (/(?<!\\)[*_~]$/.test(state.sliceDoc(Math.max(0, from - 2), from)) && spans.every(({ start }) => start !== from)) return false;
+  // A marker inside a word stops working beside a bracket.
+  const isLetter = (at: number): boolean => /[^\s\p{P}\p{S}]/u.test(state.sliceDoc(at, at + 1));
+  if (spans.some((span) => (span.start === from && isLetter(span.from - 1)) || (span.end === to && isLetter(span.to)))) return false;
   const isInside = spans.every(({ kind, start, end }) => kind !== "Link" && start <= from && to <= end);
   return name === "URL" && !/^(Link|Image|Autolink|LinkReference)$/.test(parent!.name) && isClear && isInside;
 }

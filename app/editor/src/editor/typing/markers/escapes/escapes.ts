@@ -86,10 +86,12 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
   const follows = ({ name, from }: Syntax): boolean =>
     name === "Escape" && unwanted.some((other) => other.name === name && other.to === from && state.sliceDoc(from - 1, from) === "\\");
   const found = unwanted.filter((syntax) => !follows(syntax));
-  // Stray code, a stray tag or a stray escape that swallows a real marker makes the rest of its block look different, so the rest waits for the next round.
+  // Stray code, a stray tag or a stray escape that swallows a real marker or a bracket makes the rest of its block look different, so the rest waits for the next round.
   const swallows = ({ name, from, to }: Syntax): boolean =>
     (VERBATIM.test(name) || name === "Escape") &&
-    Array.from(state.sliceDoc(from, to).matchAll(/[\\`$*_~<>[\]]/g)).some(({ index }) => !isStray(from + index));
+    Array.from(state.sliceDoc(from, to).matchAll(/[\\`$*_~<>]|([[\]])/g)).some(
+      ({ 1: bracket, index }) => bracket || !isStray(from + index),
+    );
   const firsts = new Map<number | undefined, Syntax>();
   for (const syntax of found.filter(swallows).reverse()) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
   const sure =
