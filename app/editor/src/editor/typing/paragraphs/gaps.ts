@@ -12,6 +12,7 @@ import { blockOf, isBlank, isParagraph, isUnfinished, marginOf, neighbour } from
 const UNDECIDED = /^[\s>]*(\d{1,9}[.)]?|[-+*]|[-=:][-=:|]+[-=:| ]*|[=:]|\|[-:| ]*)?$/;
 const ITEM = /^[\s>]*([-+*]|\d{1,9}[.)]) /;
 const ROW = /^[\s>]*\|/;
+const WHOLE_ROW = /^[\s>]*\|.*\|\s*$/;
 const BROKEN = /( {2}|<br\s*\/?>|^[\s>]+\[![a-z]+\])$/i;
 
 /** Whether the caret's line was empty when the caret came, and has no words yet. A wrapped line that is erased and retyped stays in its paragraph. */
@@ -44,7 +45,7 @@ function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): Cha
   if (upper && isUnfinished(state, upper, above!.to)) return [];
   const wouldJoin = (block: SyntaxNode, own: Line, other: number): boolean =>
     !isBlank(doc.line(other).text) &&
-    !(ROW.test(own.text) && ROW.test(doc.line(other).text)) &&
+    !(ROW.test(own.text) && WHOLE_ROW.test(doc.line(other).text)) &&
     !(ITEM.test(unescaped(own.text)) && isInList(block));
   const gaps: ChangeSpec[] = [];
   // The dash that begins an item has made a heading of the paragraph above.
