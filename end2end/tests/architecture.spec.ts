@@ -102,30 +102,34 @@ test('the architecture view’s diagram opens enlarged, and its components still
   await expect(enlarge).toHaveCount(1)
 })
 
-test('a wide and tall diagram is shown whole, on a desk and on a phone', { tag: '@prove' }, async ({ team }) => {
+test('a wide and tall diagram keeps its size in a text and is whole elsewhere, on a desk and on a phone', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const parts = Array.from({ length: 18 }, (_, part) => `service s${part} "Order handling ${part}"\nweb -> s${part}\n`).join('')
   const { proposal } = await api.createDesign('Shop', `\`\`\`architecture\nservice web\n${parts}flow "Buy" web -> s0\n\`\`\`\n`)
   await api.send(proposal)
   const at = `/teams/${team.slug}/designs/1/proposals/1`
-  const expectWhole = async (container: string): Promise<void> => {
+  const expectShown = async (container: string, how: 'whole' | 'at full size'): Promise<void> => {
     const picture = page.locator(`${container}:has(> svg)`)
     for (const width of [390, 1440]) {
       await page.setViewportSize({ width, height: 500 })
       await expect(picture).toBeVisible()
-      const hidden = () => picture.evaluate((box) => [box, document.documentElement].map((one) => one.scrollWidth - one.clientWidth).concat(box.scrollHeight - box.clientHeight))
-      await expect.poll(async () => Math.max(...await hidden()), `${container} at ${width} px`).toBeLessThanOrEqual(0)
+      const lost = () => picture.evaluate((box, how) => {
+        const [svg, page] = [box.querySelector('svg')!, document.documentElement]
+        const sideways = how === 'whole' ? box.scrollWidth - box.clientWidth : svg.viewBox.baseVal.width - svg.clientWidth
+        return [sideways, page.scrollWidth - page.clientWidth, box.scrollHeight - box.clientHeight]
+      }, how)
+      await expect.poll(async () => Math.max(...await lost()), `${container} at ${width} px`).toBeLessThanOrEqual(0)
     }
   }
-  for (const view of ['read', 'architecture']) {
-    await page.goto(`${at}/${view}`)
-    await expectWhole('.diagram')
-  }
+  await page.goto(`${at}/read`)
+  await expectShown('.diagram', 'at full size')
+  await page.goto(`${at}/architecture`)
+  await expectShown('.diagram', 'whole')
   await page.goto(`${at}/write`)
   await replaceWords(page, 'service web', 'service web replicas 2')
-  await expectWhole('.cm-architecture-picture')
+  await expectShown('.cm-architecture-picture', 'whole')
   await saved(page)
   await page.goto(`${at}/review?from=1&to=live`)
-  await expectWhole('.model-picture')
+  await expectShown('.model-picture', 'at full size')
 })

@@ -65,6 +65,8 @@ async function measure(context: BrowserContext, address: string): Promise<Record
 }
 
 test('a review beside its floor and beside Gitea', async ({ team }) => {
+  // Gitea logs this on a busy machine.
+  team.allowErrors(/slow init functions/)
   const [author, reviewer] = [await team.signInAs('Ann'), await team.signInAs('Rita')]
   const [{ context }, own] = [reviewer, team.url + (await firstRound(team, author, reviewer, COMMENTS))]
   for (const { page } of [author, reviewer]) await page.goto('about:blank')
