@@ -1,8 +1,8 @@
 // Team members and their roles.
 import type { Locator, Page } from '@playwright/test'
 import { takeAccess } from '../fixtures/disruptions.ts'
-import { copyInvitation, pick } from '../fixtures/picker.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { copyInvitation, peopleField, pick } from '../fixtures/picker.ts'
+import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 
 /** Rejected requests show up as console errors. */
@@ -12,6 +12,14 @@ test('an invitation is created, copied, listed without its link and revoked', as
   team.allowErrors(REJECTED)
   const { page } = await team.signInAs('Ada Admin', 'admin')
   await openPeople(page, team.slug)
+  // Each Enter ends an entry, even if all answers arrive after the last key.
+  const release = await delayRequests(page, '**/rpc/sharing/people')
+  await peopleField(page).pressSequentially('al@example.org, bo@example.org\ncy@example.org\n')
+  release()
+  const chosen = page.getByRole('list', { name: 'Chosen people' }).getByRole('listitem')
+  await expect(chosen).toContainText(['al@example.org', 'bo@example.org', 'cy@example.org'])
+  await expect(peopleField(page)).toBeEmpty()
+  for (const name of ['al', 'bo', 'cy']) await page.getByRole('button', { name: `Remove ${name}@example.org` }).click()
   await pick(page, 'nia@example.org')
   const [open, role] = [page.getByRole('region', { name: 'Open invitations' }), page.getByLabel('Role of nia@example.org')]
   await expect(role).toHaveValue('editor')

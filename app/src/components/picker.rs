@@ -2,12 +2,12 @@
 
 mod field;
 mod invitation;
+mod lookup;
 mod rows;
 
 use api::invitations::InvitePeople;
-use api::sharing::{AskInvited, FindPeople};
+use api::sharing::AskInvited;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use model::error::{AppError, Result};
 use model::ids::InvitationId;
 use model::picker::{Addressee, Choice, FoundPeople};
@@ -16,6 +16,7 @@ use model::team::NewLink;
 
 pub use self::field::{FIELD_HINT, PickerField};
 pub use self::invitation::InvitationControls;
+use self::lookup::Questions;
 pub use self::rows::{ChosenRows, chosen_row, person_row, remove_button, saved_role};
 use crate::backend;
 use crate::components::focus_id;
@@ -33,7 +34,7 @@ pub struct Picker {
     /// The field's `id`.
     id: &'static str,
     team: StoredValue<String>,
-    /// As in [`FindPeople`], like `review`.
+    /// As in [`api::sharing::FindPeople`], like `review`.
     number: Option<i32>,
     review: Option<i32>,
     pub typed: RwSignal<String>,
@@ -43,14 +44,13 @@ pub struct Picker {
     roles: StoredValue<Vec<(String, Role)>>,
     /// The last answer, and the words that it is for.
     found: RwSignal<(String, FoundPeople)>,
-    /// Counts the requests, so that a slow answer never replaces a newer one.
-    turn: StoredValue<u32>,
+    questions: StoredValue<Questions>,
 }
 
 impl Picker {
     pub fn new(id: &'static str, team: StoredValue<String>, number: Option<i32>, review: Option<i32>, typed: RwSignal<String>) -> Self {
-        let (chosen, links, roles, found, turn) = Default::default();
-        Self { id, team, number, review, typed, chosen, links, roles, found, turn }
+        let (chosen, links, roles, found, questions) = Default::default();
+        Self { id, team, number, review, typed, chosen, links, roles, found, questions }
     }
 
     /// Words that are left in the field stop the button.
@@ -108,29 +108,5 @@ impl Picker {
 
     fn role_of(self, address: &str) -> Role {
         self.roles.with_value(|all| all.iter().rfind(|(own, _)| own == address).map_or(Role::Editor, |(_, role)| *role))
-    }
-
-    /// Asks whom the words name, and turns the finished entries into rows.
-    fn look_up(self, is_finished: bool) {
-        let Some(sent) = self.typed.try_get_untracked() else { return };
-        self.turn.update_value(|turn| *turn += 1);
-        let (turn, team) = (self.turn.get_value(), self.team.get_value());
-        spawn_local(async move {
-            let answer =
-                backend::call(FindPeople { team, number: self.number, review: self.review, typed: sent.clone(), is_finished }).await;
-            let mut found = answer.unwrap_or_else(|error| FoundPeople { problem: Some(error.to_string()), ..FoundPeople::default() });
-            // The user may have begun the next name meanwhile.
-            let Some(since) = self.typed.try_with_untracked(|now| now.strip_prefix(&sent).map(str::to_owned)).flatten() else { return };
-            if !found.taken.is_empty() {
-                found.taken.drain(..).for_each(|choice| self.add(choice));
-                self.typed.set(format!("{}{since}", found.rest).trim_start().to_owned());
-                self.found.set((found.rest.clone(), if found.rest.is_empty() { FoundPeople::default() } else { found }));
-                if !since.trim().is_empty() {
-                    self.look_up(false);
-                }
-            } else if self.turn.get_value() == turn {
-                self.found.set((sent, found));
-            }
-        });
     }
 }
