@@ -1,6 +1,7 @@
 //! Keeps the front matter whole: at the start of the text, and with each line under the key that its writer put it under.
 
 use std::collections::HashMap;
+use std::ops::Range;
 
 use model::conflict::ConflictKind;
 
@@ -75,6 +76,26 @@ pub fn judge(texts: Texts<'_>, rows: &mut [Row]) {
     if is_emptied || lines.iter().zip(found).any(is_misplaced) {
         rows::bind(rows, vec![(1..last + 1, ConflictKind::Edit)]);
     }
+}
+
+/// Returns the rows from each key that a side edited to the last line that the side changed under that key, without the last row.
+/// The key's value can have moved to those lines, or come from them.
+pub fn find_edited(texts: Texts<'_>, rows: &[Row]) -> Vec<Range<usize>> {
+    let mut spans = Vec::new();
+    for (side, text) in [(MINE, BASE), (MINE, MINE), (THEIRS, BASE), (THEIRS, THEIRS)] {
+        let (row_of, lines) = (rows::index(texts, rows, text), find_lines(texts[text]));
+        let differs = |row: &Row| row.units[side].is_none() || row.is_changed_by(texts, side);
+        let mut last_changed: HashMap<usize, usize> = HashMap::new();
+        for (line, parent) in lines.into_iter().rev() {
+            let (row, below) = (row_of[line], last_changed.remove(&line));
+            let is_edited = rows[row].units[BASE].is_some() && rows[row].is_changed_by(texts, side);
+            spans.extend(below.filter(|_| is_edited).map(|last| row.min(last)..row.max(last)));
+            if let Some((parent, last)) = parent.zip(below.or(differs(&rows[row]).then_some(row))) {
+                last_changed.entry(parent).or_insert(last);
+            }
+        }
+    }
+    spans
 }
 
 /// Returns whether the lines under a key have replaced its old value, and none of them is an item with that value.

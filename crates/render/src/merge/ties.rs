@@ -7,7 +7,7 @@ use model::conflict::ConflictKind;
 use super::rows::Row;
 use super::side::RunPart;
 use super::units::{Kind, Unit};
-use super::{BASE, Leaves, MINE, THEIRS, Texts};
+use super::{BASE, Leaves, MINE, THEIRS, Texts, keys};
 
 /// Returns for each row whether a conflict that includes it must include the next row too, and the other way round.
 pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leaves, renumbered: &HashSet<(usize, usize)>) -> Vec<bool> {
@@ -19,6 +19,9 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
         whole_leaves.extend(units.filter(|(_, unit)| holds_together(unit)).map(|(text, unit)| (text, unit.leaf)));
     }
     let mut ties = vec![false; rows.len()];
+    for span in keys::find_edited(texts, rows) {
+        ties[span].fill(true);
+    }
     let mut tie = |concerns: &dyn Fn(&Row) -> bool, belong_together: &dyn Fn(&Row, &Row) -> bool| {
         let concerned: Vec<usize> = (0..rows.len()).filter(|index| concerns(&rows[*index])).collect();
         for pair in concerned.windows(2).filter(|pair| belong_together(&rows[pair[0]], &rows[pair[1]])) {
@@ -36,9 +39,6 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
             rows.iter().filter(|row| row.units[BASE].is_some()).filter_map(|row| row.parts[side - MINE]).collect();
         let is_in_place = |row: &Row| row.units[BASE].is_some() || row.parts[side - MINE].is_some();
         tie(&is_in_place, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
-        // A new key can stand between an edited key and the lines that were deleted under it.
-        let is_old_key = |row: &Row| row.unit(texts, BASE).is_some_and(|unit| unit.is_front_matter);
-        tie(&is_old_key, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
         // What a rewritten paragraph lost can have become a new paragraph beside it.
         let sentence = |row: &Row, text: usize| row.unit(texts, text).filter(|unit| unit.kind == Kind::Sentence);
         let is_lost =

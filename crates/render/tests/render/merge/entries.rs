@@ -38,6 +38,11 @@ fn other_changes_that_would_spoil_the_front_matter_conflict() {
         ["title: T\nowners:\n  - Ada", "title: T", "title: T\nowners:\n  - Ada\n  - Bo"],
         ["owners:\n  - Ada\nteams:\n  - Ops", "owners: Ada", "owners:\n  - Ada\nteams:\n  - Web"],
         ["title: T\nowners:\n  - Ada", "title: T\nowners: Ada", "title: T\nowners:\n  - Ada\n  - Bo"],
+        [
+            "team: B53\nstatus:\n  - B56\n  - B57",
+            "team:\n  - B53\n  - M1\nowner: M2",
+            "team: B53\nowner:\n  - T2\n  - T3\nstatus:\n  - T1\n  - B57",
+        ],
     ] {
         for (mine, theirs) in [(one, other), (other, one)] {
             let merged = merge_texts(&front_matter(base), &front_matter(mine), &front_matter(theirs));
