@@ -189,6 +189,25 @@ test('a list that was wheeled away from its open card stays there when a comment
   expect(await hands.screen.isSeen(cards.nth(13))).toBe(true)
 })
 
+test('the last card of a list stays whole when the changes that it offers arrive late', async ({ team }) => {
+  const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita')]
+  const [api, ritas, hands] = [team.restClient(email), team.restClient(rita), new Hands(page)]
+  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nOne replica.\n\n## Plan\n\nSoon.\n')
+  await api.send(proposal, rita)
+  for (let count = 0; count < 9; count++) await ritas.comment(proposal, 'One replica', `Remark ${count}`)
+  await api.edit(proposal, 'Soon.', 'Soon.\n\nFirst we copy.\n\nThen we compare.\n\nThen we switch.\n\nThen we delete.')
+  const release = await delayRequests(page, '**/threads/offer_changes')
+  await open(page, team, 'write')
+  const cards = page.locator('article.thread')
+  await expect(cards.first()).toHaveAttribute('data-active', 'true')
+  await hands.click(page.locator('.rail-head'), { at: { x: 3, y: 3 } })
+  for (let count = 0; count < 8; count++) await hands.press(']', { moves: true })
+  await expect(cards.last()).toHaveAttribute('data-active', 'true')
+  release()
+  await expect(cards.last()).toContainText('Which changes answer this?')
+  await hands.screen.expectSeen(cards.last())
+})
+
 test('where the margin outlasts the text, a form moves no text and a failed comment stays in sight', async ({ team }) => {
   const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita')]
   const [api, ritas, hands] = [team.restClient(email), team.restClient(rita), new Hands(page)]

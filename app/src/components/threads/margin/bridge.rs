@@ -31,8 +31,11 @@ pub fn report_state() {
         margin.conflict_marks.track();
         positions::arrange();
     });
+    // The offered changes arrive after the card has opened, and make the card taller.
+    let offered = Memo::new(move |_| margin.active.get().map(|thread| margin.offers.list(thread).len()));
     Effect::new(move || {
         margin.listed.with(|_| margin.diffs.track());
+        offered.with(|_| ());
         positions::arrange();
         if !margin.is_beside() && margin.active.get().is_some() {
             positions::level();
