@@ -5,7 +5,8 @@ import { cardWith, type PassageAction, type Target, type User } from '../fixture
 import { find, open } from './drivers.ts'
 
 const KEYS: Record<string, string> = {
-  Control: Key.CONTROL,
+  // These browsers run only on Linux.
+  ControlOrMeta: Key.CONTROL,
   Shift: Key.SHIFT,
   Alt: Key.ALT,
   F10: Key.F10,
@@ -27,6 +28,8 @@ interface Spot {
 }
 
 export class DriverUser implements User {
+  #clicked: Spot | undefined
+
   constructor(
     readonly driver: WebDriver,
     readonly url: string,
@@ -121,6 +124,9 @@ export class DriverUser implements User {
     await expect(async () => {
       const spot = await this.driver.executeScript<Spot | string>(clickableSpot, await this.#find(target), offset)
       if (typeof spot === 'string') throw new Error(`${JSON.stringify(target)} is ${spot}`)
+      // The driver types so fast that WebKit takes the next click on the same spot for a double click.
+      if (spot.x === this.#clicked?.x && spot.y === this.#clicked.y) spot.x += 6
+      this.#clicked = spot
       await this.driver.actions().move(moveTo(spot)).click().perform()
     }).toPass(PATIENCE)
   }
