@@ -9,7 +9,8 @@ cargo fmt --manifest-path fuzz/Cargo.toml --check
 
 # Their own: libfuzzer-sys and the two that it needs.
 own=$(comm -13 <(grep ^checksum Cargo.lock | sort) <(grep ^checksum fuzz/Cargo.lock | sort) | wc -l)
-[ "$own" -le 3 ] || fail "Run 'cp Cargo.lock fuzz/Cargo.lock && cargo metadata --manifest-path fuzz/Cargo.toml >/dev/null' and commit fuzz/Cargo.lock."
+{ [ "$own" -le 3 ] && cargo update --workspace --locked --quiet --manifest-path fuzz/Cargo.toml; } ||
+    fail "Run 'cp Cargo.lock fuzz/Cargo.lock && cargo metadata --manifest-path fuzz/Cargo.toml >/dev/null' and commit fuzz/Cargo.lock."
 
 bash make/lint.sh
 node make/checks/layers.mjs
