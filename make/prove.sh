@@ -83,8 +83,8 @@ on_postgres() (
     programs "$folder/postgres" "postgresql=$1" && postgres_programs "$1" && make test ONLY=:: IN=service
 )
 
-# Plays the main story on the browser half as it is released, and holds that to its budget.
-released() { SITE=release make browser ONLY=/story.spec TIMES=1 && node make/site/budget.mjs; }
+# Plays the main story on the browser half as it is released, and holds that to its budget. `make browser` builds nothing for a named binary.
+released() { SITE=release start_site && wait_for_site && SITE=release make browser ONLY=/story.spec TIMES=1 && node make/site/budget.mjs; }
 
 # Runs one file of end2end/contracts.
 contract() { bash make/tools.sh contracts && CONTRACT=$1 make browser ONLY=--config=contracts TIMES=1; }
