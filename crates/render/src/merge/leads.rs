@@ -37,8 +37,10 @@ impl<'a> Leads<'a> {
     pub fn between(&self, previous: &Row, row: &Row, only: Option<usize>) -> (&'a str, &'a str) {
         let (gap, marker) = self.choose(previous, row, only);
         // Chinese and Japanese put no space after a stop, but the unit that now comes before may have no stop.
-        let is_sentence = [MINE, THEIRS].into_iter().filter_map(|side| row.unit(self.texts, side)).any(|unit| unit.kind == Kind::Sentence);
-        (if gap.is_empty() && is_sentence && self.ends_in_word(previous, only) { " " } else { gap }, marker)
+        // Words outside the cells of an HTML table can also follow a tag without a space.
+        let is_words = |unit: &Unit<'_>| unit.kind == Kind::Sentence || unit.body.starts_with(char::is_alphanumeric);
+        let needs_space = [MINE, THEIRS].into_iter().filter_map(|side| row.unit(self.texts, side)).any(is_words);
+        (if gap.is_empty() && needs_space && self.ends_in_word(previous, only) { " " } else { gap }, marker)
     }
 
     /// Returns whether a row ends in a letter or digit: as this side has it, or else as it is merged.

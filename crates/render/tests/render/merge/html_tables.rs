@@ -85,6 +85,14 @@ fn a_space_between_words_outside_the_cells_is_an_edit() {
 }
 
 #[test]
+fn words_outside_the_cells_do_not_run_into_the_other_sides() {
+    let table = |start: &str, end: &str| format!("<table>\n{start}<tr><td colspan=2>new\n{end}");
+    let base = table(" one\ntwo\nthree\n</td></tr>\n", "</table@\n");
+    let merged = render::merge_texts(&base, &table("mine", ""), &table("Job<th>Days\n<tr><td<tr><th>Job<th>Days\n<t<tr>theirs", ""));
+    assert!(!super::take_theirs(&merged).contains("theirsmine"), "{merged:?}");
+}
+
+#[test]
 fn a_title_across_all_columns_does_not_hide_a_new_column() {
     let titled = |rows: &str| table(rows, LAYOUTS[0]).replace("<table>\n", "<table>\n<tr><th colspan=\"99\">Jobs</th></tr>\n");
     let [base, wider, longer] = [BASE, "Job Days Size/report 2 S/purge 3 L", "Job Days/report 2/purge 3/sync 1"].map(titled);
