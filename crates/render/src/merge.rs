@@ -33,6 +33,7 @@ mod matching;
 mod nesting;
 mod order;
 mod pictures;
+mod proofreading;
 mod rewrites;
 mod row_names;
 mod rows;
@@ -88,8 +89,8 @@ pub fn merge([base, mine, theirs]: [&str; 3], replaced: [&PictureMap; 2]) -> Mer
     if (theirs == base && dropped[1].is_empty()) || theirs == mine {
         return MergedText { text: mine.to_owned(), conflicts: Vec::new() };
     }
-    let merged = merge_units([base, mine, theirs], &dropped).filter(|merged| merged.conflicts.len() <= MAX_CONFLICTS);
-    merged.unwrap_or_else(|| one_conflict(mine, theirs))
+    let is_sound = |merged: &MergedText| merged.conflicts.len() <= MAX_CONFLICTS && proofreading::has_only_words_of(merged, [mine, theirs]);
+    merge_units([base, mine, theirs], &dropped).filter(is_sound).unwrap_or_else(|| one_conflict(mine, theirs))
 }
 
 /// Returns `None` if a text has too many units, or one conflict leads to too many others.

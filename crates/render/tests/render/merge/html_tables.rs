@@ -93,6 +93,17 @@ fn words_outside_the_cells_do_not_run_into_the_other_sides() {
 }
 
 #[test]
+fn broken_markup_that_would_make_up_a_word_is_one_conflict() {
+    let [base, mine, theirs] = [
+        "<table)>\n<tr><jh)>Job<taDh<l/td><td>\na\u{11}cccc<tr><td colspan=2>new\n</teble>\n",
+        "<table)>\n<etd><td>\nb\u{11}ndcdc>\n\u{fffd}<tr><td colspan=2>new\n",
+        "<table)>\n<td><td>\n\u{11}\nc\nand\nc<tr><td colspan=2>new\n",
+    ];
+    let merged = render::merge_texts(base, mine, theirs);
+    assert_eq!((merged.conflicts.len(), merged.text.as_str(), super::take_theirs(&merged).as_str()), (1, mine, theirs));
+}
+
+#[test]
 fn a_title_across_all_columns_does_not_hide_a_new_column() {
     let titled = |rows: &str| table(rows, LAYOUTS[0]).replace("<table>\n", "<table>\n<tr><th colspan=\"99\">Jobs</th></tr>\n");
     let [base, wider, longer] = [BASE, "Job Days Size/report 2 S/purge 3 L", "Job Days/report 2/purge 3/sync 1"].map(titled);
