@@ -5,6 +5,10 @@ import { bar, editor, hydrated } from '../fixtures/proposal.ts'
 
 test('a new page is announced and focused, also when going back', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
+  // Changes of the head delay the announcement, as on a slow machine, until the closed Share panel has its field.
+  await page.evaluate(() => {
+    const timer = setInterval(() => (document.querySelector('main.proposal [autofocus]') ? clearInterval(timer) : document.head.append(new Comment())), 20)
+  })
   await page.getByRole('main').getByRole('link', { name: 'Ledger' }).press('Enter')
   await expect(announcements(page)).toHaveText([/^Ledger · D-1 /])
   await expect(page.locator('#content')).toBeFocused()

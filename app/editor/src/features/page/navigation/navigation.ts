@@ -65,6 +65,7 @@ function pageTitle(): string {
 
 /** Focuses the page's autofocus element, or the tab that led here, or its content as the skip link does. */
 function focusPage(tab: HTMLElement | null): void {
-  const wanted = document.querySelector<HTMLElement>("main [autofocus]") ?? tab ?? document.getElementById("content");
-  focusInPlace(wanted);
+  // The field of a closed dialog cannot take the focus.
+  const field = [...document.querySelectorAll<HTMLElement>("main [autofocus]")].find((element) => element.checkVisibility());
+  focusInPlace(field ?? tab ?? document.getElementById("content"));
 }
