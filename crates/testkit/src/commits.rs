@@ -2,6 +2,8 @@
 
 use sqlx::{Connection, PgConnection, PgPool};
 
+use crate::locks::run_without_deadlock;
+
 pub(crate) const INSTALL: &str = include_str!("commits.sql");
 pub(crate) const REMOVE: &str = "drop schema probe cascade";
 
@@ -12,12 +14,12 @@ impl Commits {
     /// Starts counting. A test without a database of its own must [`stop`](Self::stop) it.
     pub async fn watch(db: &PgPool) -> Self {
         let mut commits = Self(PgConnection::connect_with(&db.connect_options()).await.unwrap());
-        commits.run(INSTALL).await;
+        run_without_deadlock(&mut commits.0, INSTALL).await;
         commits
     }
 
     pub async fn stop(mut self) {
-        self.run(REMOVE).await;
+        run_without_deadlock(&mut self.0, REMOVE).await;
     }
 
     /// Returns the tables that each commit since the last call wrote, and lets all further commits pass.

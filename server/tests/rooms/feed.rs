@@ -142,7 +142,7 @@ async fn measure_the_outbox(db: PgPool) {
     for round in 0..20 {
         let switch = ["disable", "enable"][round % 2];
         let sql = format!("alter table comments {switch} trigger comments_events; alter table inbox {switch} trigger inbox_events");
-        sqlx::raw_sql(sqlx::AssertSqlSafe(sql)).execute(&db).await.unwrap();
+        testkit::locks::run_without_deadlock(&db, &sql).await;
         for _ in 0..40 {
             let request = client.post(format!("{}{}", api(&process), writers[round % 2].1)).bearer_auth(&writers[1 - round % 2].0);
             let start = Instant::now();

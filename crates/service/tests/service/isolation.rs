@@ -4,9 +4,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use sqlx::postgres::PgConnectOptions;
 use sqlx::{AssertSqlSafe, Connection, Executor, PgConnection, PgPool};
+use testkit::commits::Commits;
 use testkit::database::{Database, Server, WarmDatabase, unused_name};
 use testkit::run::Test;
-use testkit::world::World;
+use testkit::world::{World, wait_for_blocked_queries};
 
 /// Returns every row and the state of every sequence.
 async fn contents(db: &PgPool) -> Vec<String> {
@@ -88,6 +89,22 @@ fn a_test_that_changes_a_shared_schema_fails_with_advice() {
         let failure = catch_unwind(AssertUnwindSafe(lend)).err().unwrap_or_else(|| panic!("nobody noticed: {change}"));
         assert!(failure.downcast_ref::<String>().unwrap().contains("own_database"), "{change}");
     }
+}
+
+#[testkit::test]
+async fn counting_commits_ends_while_a_transaction_reads_one_table_after_another(db: PgPool) {
+    let commits = Commits::watch(&db).await;
+    let mut reader = db.begin().await.unwrap();
+    reader.execute("select from threads").await.unwrap();
+    let read_on = async {
+        wait_for_blocked_queries(&db, 1).await;
+        reader
+            .execute("select query_to_xml(format('table %I', tablename), true, false, '') from pg_tables where schemaname = 'public'")
+            .await?;
+        reader.commit().await
+    };
+    let ((), read) = tokio::join!(commits.stop(), read_on);
+    read.unwrap();
 }
 
 async fn execute(db: &PgPool, statement: String) {

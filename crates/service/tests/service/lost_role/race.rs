@@ -3,6 +3,7 @@
 use model::error::{AppError, Result};
 use sqlx::PgExecutor;
 use testkit::commits::Commits;
+use testkit::locks::run_without_deadlock;
 use testkit::world::{World, wait_for_blocked_queries};
 
 #[derive(Clone, Copy, Debug)]
@@ -17,7 +18,7 @@ pub async fn race(world: &World, losses: &[Loss], request: impl AsyncFn() -> Res
     for &loss in losses {
         let mut blocker = world.db.begin().await.unwrap();
         // A change waits for its team, and an edit of the text for the log.
-        sqlx::raw_sql("select from teams for update; lock table updates in exclusive mode").execute(&mut *blocker).await.unwrap();
+        run_without_deadlock(&mut blocker, "select from teams for update; lock table updates in exclusive mode").await;
         let take_role = async {
             wait_for_blocked_queries(&world.db, 1).await;
             let statement = match loss {

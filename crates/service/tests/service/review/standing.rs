@@ -16,6 +16,7 @@ use model::review::Verdict;
 use model::role::Role;
 use model::thread::{Comment, Kind, Outcome};
 use sqlx::PgPool;
+use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 mod built;
@@ -133,8 +134,7 @@ async fn the_upgrade_retires_the_risks_whose_threads_were_resolved(db: PgPool) {
     let thread = standing(&world, &world.vi).await.risks[0].thread.unwrap();
     world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     assert_eq!(standing(&world, &world.vi).await.risks[0].retired, None, "since then, only an editor retires a risk");
-    sqlx::query("drop table retired_risks").execute(&world.db).await.unwrap();
-    sqlx::raw_sql(include_str!("../../../../../migrations/0069_risks.sql")).execute(&world.db).await.unwrap();
+    run_without_deadlock(&world.db, concat!("drop table retired_risks;", include_str!("../../../../../migrations/0069_risks.sql"))).await;
     let retired: Vec<_> = standing(&world, &world.vi).await.risks.into_iter().map(|risk| risk.retired.map(|one| one.by.name)).collect();
     assert_eq!(retired, [Some("Bo".to_owned()), None, None]);
 }

@@ -13,6 +13,7 @@ use model::search::HitKind;
 use model::thread::Kind;
 use serde_json::json;
 use sqlx::PgPool;
+use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World, read};
 use time::Duration;
 
@@ -139,7 +140,7 @@ async fn edits_leave_the_postings_that_a_new_index_has_and_deleting_leaves_none(
 async fn after_an_upgrade_or_a_restore_search_answers_while_the_index_is_built(db: PgPool) {
     let world = library(db).await;
     let before = search(&world, "queue of letters").await;
-    sqlx::raw_sql("truncate search_texts, search_remarks, search_postings, search_queue").execute(&world.db).await.unwrap();
+    run_without_deadlock(&world.db, "truncate search_texts, search_remarks, search_postings, search_queue").await;
     assert_eq!(numbers(&world, "where is the gateway?").await, [1]);
     assert_eq!(search(&world, "gatewy ").await.corrections, [], "a design that is not indexed yet may have the word");
     assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(9), Ok(0)));

@@ -15,6 +15,7 @@ use model::role::Role;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use sqlx::PgPool;
+use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World};
 use time::macros::offset;
 use time::{Date, Duration, OffsetDateTime};
@@ -276,7 +277,7 @@ async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
     let mut seen = BTreeSet::new();
     for seed in first_seed..first_seed + cases {
         println!("seed {seed}");
-        sqlx::raw_sql("truncate teams, accounts cascade").execute(&db).await.unwrap();
+        run_without_deadlock(&db, "truncate teams, accounts cascade").await;
         let world = World::new(db.clone()).await;
         world.service.call(&world.di, SetTimeZone { team: SLUG.into(), time_zone: "Asia/Tokyo".into() }).await.unwrap();
         world.service.ensure_member("elsewhere", &world.di.email, Role::Admin).await.unwrap();
