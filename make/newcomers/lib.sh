@@ -48,8 +48,9 @@ ADD debian.tar /
 COPY local /usr/local
 COPY ca-certificates.crt /usr/local/share/ca-certificates/
 ENV RUSTUP_HOME=/usr/local/rustup CARGO_HOME=/usr/local/cargo PATH=/usr/local/cargo/bin:/usr/local/bin:/usr/sbin:/usr/bin
-# This Node.js would look for OpenSSL's settings in the folder where it was installed, which only root may enter.
-ENV NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt OPENSSL_CONF=/etc/ssl/openssl.cnf
+ENV NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt
+# This Node.js looks for OpenSSL's settings where it was installed, and stops if it may not enter a folder on the way.
+RUN chmod 755 /root
 RUN update-ca-certificates && rustup default $toolchain
 END
     build --quiet --tag node --file - "$cache/node" <<<$'FROM scratch\nCOPY . /usr/local'
