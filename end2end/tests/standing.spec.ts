@@ -94,6 +94,9 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await author.edit(amendment, 'one day', 'one day, and billing is told')
     await reviewer.review(amendment, await author.send(amendment), 'approve')
     await author.merge(amendment, 1, { current_summary: 'We retry for one day, and tell the billing contact.' })
+    // A fresh Home has no update pending from the merge, and so must hear of the next step itself.
+    await fay.page.reload()
+    await hydrated(fay.page)
     await visit('/designs/1')
     await expect(decision(page)).toContainText(/Built as of .*\. One later amendment is not built yet\./)
     await hands.click(button(decision(page), 'It is built…'))

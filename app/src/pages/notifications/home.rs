@@ -26,7 +26,7 @@ use crate::live::{PageHint, on_hint};
 use crate::pages::frame::PageFrame;
 use crate::pages::library::new_design::{NewDesign, NewDesignDialog};
 
-/// Changes to proposals without a row are collected for this long, because every open Home hears of all of a team's.
+/// Changes to designs, and to proposals without a row, are collected for this long, because every open Home hears of all of a team's.
 const OTHERS_DELAY: Duration = Duration::from_secs(5);
 
 #[component]
@@ -82,8 +82,9 @@ fn keep_current(home: Refetchable<Home>) {
     };
     on_hint(move |hint| match hint {
         PageHint::Proposal { id } if !home.with_untracked(|home| home.rows.iter().any(|row| row.proposal.0 == id)) => refetch_soon(),
+        PageHint::Designs { .. } => refetch_soon(),
         PageHint::Inbox | PageHint::Proposal { .. } | PageHint::Access | PageHint::All => home.refetch(),
-        _ => {}
+        PageHint::Threads { .. } => {}
     });
 }
 
