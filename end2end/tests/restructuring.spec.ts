@@ -6,6 +6,8 @@ import { commenting, connections } from '../fixtures/replicas.ts'
 
 const FIRST_SEED = Number(process.env.QUORUM_SEED ?? 1)
 const GAMES = Number(process.env.QUORUM_GAMES ?? 6)
+/** A single game prints its steps, for reading a failure. */
+const log = GAMES === 1 ? console.log : undefined
 
 test('comments stay on their words while three people restructure a text', async ({ team, request }) => {
   test.setTimeout(60_000 + GAMES * 15_000)
@@ -16,7 +18,7 @@ test('comments stay on their words while three people restructure a text', async
     const { proposal } = await clients[0]!.createDesign(`Game ${seed}`, FIRST_TEXT)
     const people = connections(proposal, clients).map((connect, at) => new Replica(at + 2, connect))
     const comments = commenting(request, team.url, proposal, () => people[0]!.text)
-    const outcome = await restructure(people, seed, { isRough: seed % 2 === 0, comments })
+    const outcome = await restructure(people, seed, { isRough: seed % 2 === 0, comments, log })
     for (const person of people) await person.disconnect()
     faults.push(...outcome.faults.map((fault) => `QUORUM_SEED=${seed}: ${fault}`))
     total.comments += outcome.comments

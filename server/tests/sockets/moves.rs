@@ -96,6 +96,18 @@ async fn comments_and_drafts_follow_edited_words_and_only_pages_that_asked_hear_
 }
 
 #[testkit::test]
+async fn a_comment_stays_when_only_the_middle_of_its_passage_moves(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut ada = commented(&fixture).await;
+    let middle = "will not ship on ";
+    let report = rewrite(&mut ada, middle, middle).await;
+    send_report(&mut ada, &report).await;
+
+    let end = length(&ada.text()) - length(middle);
+    assert_eq!(passages(&fixture).await, [(6, "We Friday.".into()), (end + 5, "not ship".into())]);
+}
+
+#[testkit::test]
 async fn a_false_report_moves_no_comment_and_reaches_nobody(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut ada = commented(&fixture).await;

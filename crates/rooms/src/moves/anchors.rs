@@ -39,23 +39,30 @@ impl CheckedMove {
     }
 
     /// Returns where a passage is now, if the move has taken both its ends or the greater part of it.
+    ///
+    /// A passage that stands on both sides of the moved text stays, because its comment may have been written between the cut and the paste.
     pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
         let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
         let Some(order) = document.order()? else { return Ok(None) };
         let (Some(from), Some(to)) = (order.place(start), order.place(end)) else { return Ok(None) };
         let overlaps =
             |run: &&Run| order.place(run.source) <= Some(to) && order.place((run.source.0, run.source.1 + run.length - 1)) >= Some(from);
-        let placed =
-            self.0.iter().filter(overlaps).flat_map(|run| run.pairs()).filter_map(|(source, copy)| Some((order.place(source)?, copy)));
-        let inside: Vec<_> = placed.filter(|(place, _)| (from..=to).contains(place)).collect();
+        let placed = self
+            .0
+            .iter()
+            .filter(overlaps)
+            .flat_map(|run| run.pairs())
+            .filter_map(|(source, copy)| Some((order.place(source)?, copy, source)));
+        let inside: Vec<_> = placed.filter(|(place, ..)| (from..=to).contains(place)).collect();
         let (Some(first), Some(last)) = (inside.iter().min(), inside.iter().max()) else { return Ok(None) };
         let is_in_order = order.place(first.1) <= order.place(last.1);
         let moved = AnchorRange { start: position(first.1, Assoc::After), end: position(last.1, Assoc::Before) };
-        let lengths: Vec<u32> =
-            document.resolve(&[range.clone(), moved.clone()])?.into_iter().flatten().map(|(from, to)| to - from).collect();
-        let ([left, now], count) = (lengths.try_into().unwrap_or([u32::MAX; 2]), u32::try_from(inside.len()).map_err(|_| Damaged)?);
-        let is_taken = (first.0, last.0) == (from, to) || count > left;
-        Ok((is_in_order && is_taken && now <= 2 * count + SLACK).then_some(moved))
+        let gap = AnchorRange { start: position(first.2, Assoc::After), end: position(last.2, Assoc::Before) };
+        let [Some(left), Some(gap), Some(now)] = document.resolve(&[range.clone(), gap, moved.clone()])?[..] else { return Ok(None) };
+        let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
+        let stands_around = left.0 < gap.0 && gap.1 < left.1;
+        let is_taken = (first.0, last.0) == (from, to) || (count > left.1 - left.0 && !stands_around);
+        Ok((is_in_order && is_taken && now.1 - now.0 <= 2 * count + SLACK).then_some(moved))
     }
 }
 
