@@ -4,10 +4,11 @@
  */
 import * as Y from "yjs";
 
-import { type Char, charOf, type Chars, charsFrom, type Clocks, idOf, isNewer, runsOf } from "./chars.ts";
+import { type Char, charOf, type Chars, charsFrom, type Clocks, idOf, isNewer, runsOf, type Spot } from "./chars.ts";
 import type { Lineage } from "./lineage.ts";
 import type { OwnText } from "./own-text.ts";
 import type { Move } from "./report.ts";
+import { Seams } from "./seams.ts";
 import { hash, type Trace, type Traces, wordsOf } from "./traces.ts";
 
 /** What the user did, and how the text reads after a colleague's change that did not know of it. */
@@ -38,13 +39,22 @@ export class Doubts {
   seen: Clocks = new Map();
   /** What colleagues have inserted at a stroke since the last check. */
   #pasted: [first: Char, length: number][] = [];
+  readonly #seams: Seams;
 
   constructor(
     private readonly chars: Chars,
     private readonly lineage: Lineage,
     private readonly own: OwnText,
     private readonly traces: Traces,
-  ) {}
+  ) {
+    this.#seams = new Seams(chars, lineage, own);
+  }
+
+  /** Call before a repair takes letters to a spot. */
+  noteRepair(letters: readonly Char[], spot: Spot): void {
+    this.#seams.note(letters, spot);
+    this.isDue = true;
+  }
 
   notePasted({ id, length, origin, rightOrigin }: Y.Item, hasDeleted: boolean): void {
     if (!isNewer(charOf(id) + length - 1, this.seen)) return;
@@ -92,6 +102,11 @@ export class Doubts {
     const lines = runsOf(this.#shownHomes(fresh)).flatMap((run) => chars.read(charsFrom(...run)).split("\n"));
     const pasted = lines.map((line) => ({ line, hashes: new Set(wordsOf(line).map(hash)) }));
     const doubts = this.traces.all.flatMap((trace) => this.#copiedOver(trace, pasted) ?? this.#parted(trace) ?? []);
+    for (const { ends, words } of this.#seams.takeTorn()) {
+      // Sorted, so that a tear which was noted from both its sides is told once.
+      const halves = ends.map((char) => this.linesAround([char])).sort();
+      doubts.push({ did: "moved", own: words, theirs: halves.join("\n") });
+    }
     this.isDue = false;
     return [...new Map(doubts.map((doubt) => [JSON.stringify(doubt), doubt])).values()];
   }

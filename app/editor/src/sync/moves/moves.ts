@@ -7,7 +7,7 @@ import * as Y from "yjs";
 import { decodeId } from "../positions/relative-position.ts";
 import { type Arrival, arrive } from "./arrival.ts";
 import { Caret } from "./caret.ts";
-import { type Char, charOf, Chars, charsOf, type Clocks, textOf } from "./chars.ts";
+import { type Char, charOf, Chars, charsFrom, charsOf, type Clocks, textOf } from "./chars.ts";
 import { type Doubt, Doubts } from "./doubts.ts";
 import { Lineage } from "./lineage.ts";
 import { type Edit, isPasteOf, piecesOf, readEdits } from "./own-move.ts";
@@ -106,7 +106,9 @@ export class Moves {
   #follow(move: Move): void {
     const { chars, own } = this;
     // The user may have deleted a copy before hearing that it is one.
-    const deleted = move.pieces.flatMap(({ source, copy }) => source.filter((_, at) => own.isDeleted(copy + at)));
+    const deleted = move.pieces.flatMap(({ source, copy }) => charsFrom(copy, source.length).filter((char) => own.isDeleted(char)));
+    // The deletion passes to the family's root. An entry that stayed behind would count again when a reloaded page hears the report anew.
+    own.setDeleted(deleted, false);
     const arrival = arrive(chars, this.lineage, move);
     own.setDeleted(deleted, true);
     if (own.clients.size + own.deletions.entries.length === 0 || move.pieces.some(({ copy }) => own.has(copy) && !arrival.twins.length))
@@ -127,6 +129,7 @@ export class Moves {
     );
     for (const { letters, spot } of repairs.stuck) this.#doubt("moved", letters, [spot.char]);
     if (repairs.unwanted.length + repairs.stranded.length === 0) return;
+    for (const { letters, spot } of repairs.stranded) this.doubts.noteRepair(letters, spot);
     const seen = Y.decodeStateVector(Y.encodeStateVector(chars.doc));
     this.isRepairing = true;
     const pieces = chars.doc.transact((tr) => this.#repairer.apply(tr, repairs), this);

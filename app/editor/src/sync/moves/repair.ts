@@ -13,13 +13,18 @@ import type { Move, Piece } from "./report.ts";
 /** Three people can move three passages into each other, whose pages would then pass them round for ever. */
 const MAX_TRIPS = 12;
 
+/** The user's letters, in the order of the text, and where they belong. */
+interface Stranded {
+  letters: Char[];
+  spot: Spot;
+}
+
 export interface Repairs {
   /** What the user has deleted, and second copies. */
   unwanted: Char[];
-  /** The user's letters, in the order of the text, and where they belong. */
-  stranded: { letters: Char[]; spot: Spot }[];
+  stranded: Stranded[];
   /** Letters that stay, because their place has been moved into them. */
-  stuck: { letters: Char[]; spot: Spot }[];
+  stuck: Stranded[];
 }
 
 function memo<K, V>(compute: (key: K) => V): (key: K) => V {
@@ -40,13 +45,13 @@ export class Repairer {
   plan(move: Move, arrival: Arrival): Repairs {
     const { chars, lineage, own } = this;
     const revived = move.pieces.flatMap(({ source }) => source.filter((char) => own.isDeleted(char)).map((char) => lineage.home(char)));
-    const twins = arrival.twins.filter((char) => own.has(char) || own.has(lineage.home(char)));
+    const twins = arrival.twins.filter((char) => own.has(char) || own.has(lineage.home(char)) || own.isDeleted(char));
     const goals = this.#goals(move, arrival);
     const isWithinLines =
       goals.size > 0 && !move.pieces.some(({ source }) => source.some((char) => chars.letter(lineage.home(char)) === "\n"));
     const fillers = [...goals.keys()].filter((char) => own.fillers.get(char) === "row" || (own.fillers.has(char) && isWithinLines));
     const unwanted = new Set([...revived, ...twins, ...fillers].filter((char) => chars.isShown(char)));
-    const groups = new Map<string, { letters: Char[]; spot: Spot }>();
+    const groups = new Map<string, Stranded>();
     const letters = [...goals.keys()].filter((char) => chars.isShown(char) && !unwanted.has(char));
     const rank = letters.length > 1 ? chars.ranks() : (): number => 0;
     for (const [, char] of letters.map((each) => [rank(each), each] as const).sort((a, b) => a[0] - b[0])) {
@@ -56,7 +61,7 @@ export class Repairer {
       groups.get(key)!.letters.push(char);
     }
     const repairs: Repairs = { unwanted: [...unwanted], stranded: [], stuck: [] };
-    for (const group of groups.values()) {
+    for (const group of [...groups.values()].flatMap((whole) => this.#linesApart(whole))) {
       // Lines that the user has moved do not follow a few words.
       if (isWithinLines && group.letters.some((char) => chars.letter(char) === "\n") && group.letters.some((char) => lineage.pieceOf(char)))
         continue;
@@ -178,6 +183,16 @@ export class Repairer {
         parted.set(anchor.char, { char: passed.at(-1)!, side: outwards.side });
     }
     return parted;
+  }
+
+  /** Parts moved lines from the stranded letters that they were pasted in front of, because only those letters belong inside a line. */
+  #linesApart({ letters, spot }: Stranded): Stranded[] {
+    const { chars, lineage, own } = this;
+    const end = letters.findLastIndex((char) => chars.letter(char) === "\n") + 1;
+    const [lines, rest] = [letters.slice(0, end), letters.slice(end)];
+    const isTyped = (char: Char): boolean => own.has(lineage.root(char));
+    const areApart = rest.length > 0 && rest.every(isTyped) && !lines.every(isTyped);
+    return (areApart ? [lines, rest] : [letters]).map((part) => ({ letters: part, spot }));
   }
 
   /** Whole lines must not land in the middle of a line. */

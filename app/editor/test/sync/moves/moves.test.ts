@@ -82,6 +82,22 @@ test("edits follow after an offline spell or a reload of either page", async () 
   }
 });
 
+test("text that is cut before a reloaded page has heard of its last move survives another reload and another move", async () => {
+  const people = await team();
+  const [ann, bo] = people;
+  paste(cut(ann));
+  await settle(...people);
+  await bo.reload();
+  bo.cut(...rangeOf(bo, SECTION));
+  await settle(...people);
+  bo.begin().select(0).paste();
+  await settle(...people);
+  await bo.reload();
+  await settle(...people);
+  paste(cut(ann));
+  await expectText(people, `${OTHER}${SECTION}End.`);
+});
+
 test("a move without a report changes nothing more, and the writer sees both versions", async () => {
   const people = await team(undefined, false);
   const [ann, bo] = people;

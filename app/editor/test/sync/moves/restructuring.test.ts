@@ -25,3 +25,17 @@ for (const isRough of [false, true]) {
     assert.ok(isRough || RUNS < 100 || notices * 20 < crossings, "too many notices");
   });
 }
+
+const TANGLES = {
+  "a word that the user has deleted goes from a second copy too": 1431,
+  "lines that are pasted in front of stranded letters do not follow those into a line": 1421,
+  "whoever's repair has torn a line is told": 1502,
+};
+
+for (const [name, seed] of Object.entries(TANGLES)) {
+  test(name, async () => {
+    const connect = relay(FIRST_TEXT);
+    const people = [2, 3, 4].map((client) => new Replica(client, connect));
+    assert.deepEqual((await restructure(people, seed, { isRough: false })).faults, []);
+  });
+}
