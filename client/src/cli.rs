@@ -138,7 +138,7 @@ pub enum Command {
     Sync(Remote<archives::sync::Syncing>),
     /// Check whether code that depends on a design may proceed
     ///
-    /// The code may proceed if the design has an accepted text, is not superseded, withdrawn or archived, and its review-by date, if any,
+    /// The code may proceed if the design has an accepted text, is not superseded, withdrawn or archived, and its re-check date, if any,
     /// has not
     /// passed. `D-12@v3` also needs version 3 to be the accepted one, and `D-12/P-4` needs that proposal to be merged. Other open proposals
     /// are listed but do not affect the result.

@@ -208,7 +208,7 @@ operations! {
 
     /// Sets or removes the review date. Role: editor. Conflicts: `not-accepted`.
     #[derive(ToSchema)]
-    #[schema(as = ReviewBy, description = "A review-by date.")]
+    #[schema(as = ReviewBy, description = "A re-check date.")]
     SetReviewBy {
         /// The team's slug
         team: String,
@@ -221,7 +221,7 @@ operations! {
     } -> (), rpc: "/rpc/designs/review_by", continue_as: true, rest: {
         route: Post("/teams/{slug}/designs/{number}/review-by"), id: "set_review_by", tag: "designs",
         summary: "Set the date by which a design should be reviewed again.",
-        conflicts: Some("`not-accepted`: only an accepted or implemented design can have a review-by date; `archived`"),
+        conflicts: Some("`not-accepted`: only an accepted or implemented design can have a re-check date; `archived`"),
     };
 
     /// Sets a design's own merge policy; `None` restores the team's. Role: admin.
@@ -339,7 +339,7 @@ operations! {
         /// Only designs that the token's account owns.
         #[serde(default)]
         mine: bool,
-        /// Only designs whose review-by date has passed.
+        /// Only designs whose re-check date has passed.
         #[serde(default)]
         overdue: bool,
         /// List archived designs instead of the others.

@@ -111,7 +111,7 @@ operations! {
         date: Option<Date>,
     } -> (), rpc: "/rpc/designs/confirm", continue_as: true, rest: {
         route: Post("/teams/{slug}/designs/{number}/confirmations"), id: "confirm_design", tag: "designs",
-        summary: "Record that a design still holds, and set its next review-by date.",
+        summary: "Record that a design still holds, and set its next re-check date.",
         conflicts: Some("`base-moved`: a newer version is accepted; `not-accepted`; `archived`"),
     };
 

@@ -112,7 +112,7 @@ pub struct DesignItem {
     labels: Vec<String>,
     /// Whether it is archived and hidden from lists.
     archived: bool,
-    /// Whether its review-by date has passed.
+    /// Whether its re-check date has passed.
     overdue: bool,
     /// When it last changed.
     #[serde(with = "time::serde::rfc3339")]
@@ -222,7 +222,7 @@ pub struct DesignGate {
     number: i32,
     /// The design's title.
     title: String,
-    /// True if the design has an accepted text, is not superseded, withdrawn or archived, and its review-by date has not passed.
+    /// True if the design has an accepted text, is not superseded, withdrawn or archived, and its re-check date has not passed.
     /// A named version must also be the accepted one, and a named proposal must be merged.
     /// A design that was moved passes while the new design does.
     passes: bool,
