@@ -53,8 +53,15 @@ pub fn choose(
         field => field.or(heading),
     };
     let named = [feature.as_deref().filter(|name| !name.starts_with('(')), Some(names::dated(rest).map_or(rest, |(_, rest)| rest))];
-    let title = written.or_else(|| named.into_iter().flatten().find_map(from_name)).unwrap_or_else(|| file.to_owned());
-    title.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).take(MAX_CHARS).collect::<String>().trim().to_owned()
+    let mut candidates = written.into_iter().chain(named.into_iter().flatten().filter_map(from_name)).chain([file.to_owned()]);
+    candidates.find_map(|title| printable(&title)).unwrap_or_else(|| "Untitled".to_owned())
+}
+
+/// Returns a title as it can be stored, or `None` if nothing of it is visible.
+fn printable(title: &str) -> Option<String> {
+    let title = title.replace(char::is_control, " ");
+    let start: String = title.trim_start().chars().take(MAX_CHARS).collect();
+    (!start.is_empty()).then(|| start.trim_end().to_owned())
 }
 
 /// Returns whether a title only shows where one goes, as `RFD <Number> <Title>` does.

@@ -34,6 +34,13 @@ fn titles_come_from_the_best_place_and_lose_their_number() {
 }
 
 #[test]
+fn a_file_with_no_visible_name_and_no_heading_is_untitled() {
+    for path in [" .md", "\u{a0}.md", "\u{3000} .md"] {
+        assert_eq!(rows(&[(path, "")])[0].title, "Untitled", "{path:?}");
+    }
+}
+
+#[test]
 fn a_long_table_of_contents_hides_neither_the_title_nor_the_status() {
     for (start, entry) in [("## Table of contents\n", "- [Part](#part)\n"), ("**Contents**\n", "1. Part\n")] {
         let found = rows(&[("a.md", &format!("{start}{}\n# Ledger\n\nStatus: Draft\n", entry.repeat(200)))]).remove(0);
