@@ -139,9 +139,8 @@ pub enum Command {
     /// Check whether code that depends on a design may proceed
     ///
     /// The code may proceed if the design has an accepted text, is not superseded, withdrawn or archived, and its re-check date, if any,
-    /// has not
-    /// passed. `D-12@v3` also needs version 3 to be the accepted one, and `D-12/P-4` needs that proposal to be merged. Other open proposals
-    /// are listed but do not affect the result.
+    /// has not passed. `D-12@v3` also needs version 3 to be the accepted one, and `D-12/P-4` needs that proposal to be merged. Other open
+    /// proposals are listed but do not affect the result.
     ///
     /// With a team and `--named-in`, it checks all of that team's designs that a pull request names.
     ///

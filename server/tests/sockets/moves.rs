@@ -30,13 +30,15 @@ fn ids(client: &Client, words: &str) -> Vec<ID> {
 /// Deletes some words, writes `copy` at the end, and returns a report which says that the words became the copy.
 async fn rewrite(client: &mut Client, words: &str, copy: &str) -> Vec<u8> {
     let (source, me) = (ids(client, words), client.doc.client_id());
-    let clock = client.doc.transact().state_vector().get(&me);
+    let seen = client.doc.transact().state_vector();
+    let clocks = seen.iter().flat_map(|(client, clock)| [client.get(), u64::from(*clock)]);
     client.delete(offset(&client.text(), words), length(words)).await;
     client.insert(length(&client.text()), copy).await;
     let count = u64::from(length(words));
     let runs = source.iter().flat_map(|id| [id.client.get(), u64::from(id.clock), 1]);
     let mut report = Vec::new();
-    for number in [1, me.get(), u64::from(clock), 0, count, count].into_iter().chain(runs).chain([0]) {
+    for number in [1, me.get(), u64::from(seen.get(&me)), 0, count, count].into_iter().chain(runs).chain([seen.len() as u64]).chain(clocks)
+    {
         put(&mut report, number);
     }
     report
@@ -105,6 +107,19 @@ async fn a_comment_stays_when_only_the_middle_of_its_passage_moves(db: PgPool) {
 
     let end = length(&ada.text()) - length(middle);
     assert_eq!(passages(&fixture).await, [(6, "We Friday.".into()), (end + 5, "not ship".into())]);
+}
+
+#[testkit::test]
+async fn words_that_the_mover_had_not_seen_do_not_hold_a_comment_back(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let (mut ada, mut bo) = (commented(&fixture).await, fixture.open_editor().await);
+    let report = rewrite(&mut ada, "ship on Friday.", "ship on Friday.").await;
+    bo.insert(offset(PLAN, "not"), "under any circumstances ").await;
+    bo.wait_saved().await;
+    send_report(&mut ada, &report).await;
+
+    let words: Vec<String> = passages(&fixture).await.into_iter().map(|(_, words)| words).collect();
+    assert_eq!(words, ["not ", "ship on Friday."]);
 }
 
 #[testkit::test]

@@ -1,5 +1,7 @@
 //! Checks a report against the text, and carries anchors along. A false report must not put a comment on other words.
 
+use std::collections::BTreeMap;
+
 use model::anchor::AnchorRange;
 use yrs::updates::decoder::Decode;
 use yrs::updates::encoder::Encode;
@@ -15,7 +17,11 @@ const SLACK: u32 = 20;
 
 /// The parts of a report whose copy is known to read as its source did.
 #[derive(Debug)]
-pub struct CheckedMove(Vec<Run>);
+pub struct CheckedMove {
+    runs: Vec<Run>,
+    /// The mover's clocks.
+    seen: BTreeMap<u64, u32>,
+}
 
 impl CheckedMove {
     /// Returns `None` if a copy differs from its source.
@@ -35,7 +41,7 @@ impl CheckedMove {
                 }
             }
         }
-        Some(Self(runs))
+        Some(Self { runs, seen: report.seen.clone() })
     }
 
     /// Returns where a passage is now, if the move has taken both its ends or the greater part of it.
@@ -47,27 +53,34 @@ impl CheckedMove {
         let (Some(from), Some(to)) = (order.place(start), order.place(end)) else { return Ok(None) };
         let overlaps =
             |run: &&Run| order.place(run.source) <= Some(to) && order.place((run.source.0, run.source.1 + run.length - 1)) >= Some(from);
-        let placed = self
-            .0
-            .iter()
-            .filter(overlaps)
-            .flat_map(|run| run.pairs())
-            .filter_map(|(source, copy)| Some((order.place(source)?, copy, source)));
-        let inside: Vec<_> = placed.filter(|(place, ..)| (from..=to).contains(place)).collect();
-        let (Some(first), Some(last)) = (inside.iter().min(), inside.iter().max()) else { return Ok(None) };
-        let is_in_order = order.place(first.1) <= order.place(last.1);
-        let moved = AnchorRange { start: position(first.1, Assoc::After), end: position(last.1, Assoc::Before) };
-        let gap = AnchorRange { start: position(first.2, Assoc::After), end: position(last.2, Assoc::Before) };
-        let [Some(left), Some(gap), Some(now)] = document.resolve(&[range.clone(), gap, moved.clone()])?[..] else { return Ok(None) };
+        let pairs = self.runs.iter().filter(overlaps).flat_map(|run| run.pairs());
+        let inside: Vec<(Id, Id)> = pairs.filter(|(source, _)| (Some(from)..=Some(to)).contains(&order.place(*source))).collect();
+        let place = |(source, _): &&(Id, Id)| order.place(*source);
+        let (Some(&(first, first_copy)), Some(&(last, last_copy))) = (inside.iter().min_by_key(place), inside.iter().max_by_key(place))
+        else {
+            return Ok(None);
+        };
+        let is_in_order = order.place(first_copy) <= order.place(last_copy);
+        // Letters that the mover had not seen were not left behind on purpose, and their writer's page moves them next.
+        let unseen = order.count_newer(start, end, &self.seen).unwrap_or(0);
+        let moved = range_of(first_copy, last_copy);
+        let ranges = [range.clone(), range_of(first, last), moved.clone()];
+        let [Some((rest_from, rest_to)), Some((gap_from, gap_to)), Some((now_from, now_to))] = document.resolve(&ranges)?[..] else {
+            return Ok(None);
+        };
         let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
-        let stands_around = left.0 < gap.0 && gap.1 < left.1;
-        let is_taken = (first.0, last.0) == (from, to) || (count > left.1 - left.0 && !stands_around);
-        Ok((is_in_order && is_taken && now.1 - now.0 <= 2 * count + SLACK).then_some(moved))
+        let stands_around = rest_from < gap_from && gap_to < rest_to;
+        let is_taken = (first, last) == (start, end) || (count > (rest_to - rest_from).saturating_sub(unseen) && !stands_around);
+        Ok((is_in_order && is_taken && now_to - now_from <= 2 * count + SLACK).then_some(moved))
     }
 }
 
 fn id_of(position: &[u8]) -> Option<Id> {
     StickyIndex::decode_v1(position).ok()?.id().map(|id| (id.client.get(), id.clock))
+}
+
+fn range_of(first: Id, last: Id) -> AnchorRange {
+    AnchorRange { start: position(first, Assoc::After), end: position(last, Assoc::Before) }
 }
 
 fn position((client, clock): Id, assoc: Assoc) -> Vec<u8> {

@@ -1,5 +1,7 @@
 //! A report as `app/editor/src/sync/moves/report.ts` writes it.
 
+use std::collections::BTreeMap;
+
 use crate::scan::{Deletes, Id};
 use crate::varint::{Malformed, Reader};
 
@@ -22,6 +24,8 @@ impl Run {
 #[derive(Debug)]
 pub struct Report {
     pub runs: Vec<Run>,
+    /// The mover's clocks.
+    pub seen: BTreeMap<u64, u32>,
 }
 
 impl Report {
@@ -47,11 +51,8 @@ impl Report {
                 return Err(Malformed);
             }
         }
-        // The mover's clocks.
-        for _ in 0..reader.number()? {
-            read_id(&mut reader)?;
-        }
-        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs }) } else { Err(Malformed) }
+        let seen = (0..reader.number()?).map(|_| read_id(&mut reader)).collect::<Result<_, Malformed>>()?;
+        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs, seen }) } else { Err(Malformed) }
     }
 
     pub fn sources(&self) -> Vec<Deletes> {
