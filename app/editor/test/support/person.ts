@@ -90,6 +90,8 @@ export class Person {
   hear(other: Person): void {
     other.#timesHeard += 1;
     this.#receive(other, Y.encodeStateAsUpdate(other.doc, Y.encodeStateVector(this.doc)));
+    // A page tells its user of a fault that has lasted from one check to the next.
+    this.moves.checkDoubts();
     this.moves.checkDoubts();
   }
 

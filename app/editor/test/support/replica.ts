@@ -206,7 +206,8 @@ export async function settle(...replicas: Replica[]): Promise<void> {
       await replica.send();
     }
   }
-  for (const { moves } of replicas) moves.checkDoubts();
+  // A page tells its user of a fault that has lasted from one check to the next.
+  for (const { moves } of [...replicas, ...replicas]) moves.checkDoubts();
 }
 
 /** Passes frames on as a room does, in this process. It has no comments, and takes every report on trust. */

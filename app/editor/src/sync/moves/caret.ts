@@ -22,6 +22,8 @@ export interface SelectionHost {
 
 export class Caret {
   host: SelectionHost | null = null;
+  /** Whether the user's last edit was a key within a line, and the user has selected nothing since. */
+  isTyping = false;
   #pinned: (Record<keyof Selected, Spot> & { seen: Clocks | null }) | null = null;
 
   constructor(
@@ -37,8 +39,9 @@ export class Caret {
   }
 
   /** Call when the user edits or selects. */
-  release(): void {
+  release(isTyping = false): void {
     this.#pinned = null;
+    this.isTyping = isTyping;
   }
 
   /** Call with a transaction that the editor has yet to show. Returns the caret's spot if the transaction deletes the character there. */
@@ -64,7 +67,9 @@ export class Caret {
     // Lines that land at a caret at the start of a line would come between the caret and that line.
     const isParted = head.side < 0 && chars.letter(chars.shownBeyond(head, 1)[0]) === "\n" && chars.offsetOf(head) > selected.head;
     if (!hasMoved && !isParted) return;
+    const { isTyping } = this;
     host!.select({ anchor: chars.offsetOf(anchor), head: chars.offsetOf(head) });
+    this.isTyping = isTyping;
     this.#pinned = { anchor, head, seen: null };
   }
 

@@ -16,6 +16,7 @@ export class Lineage {
   /** For each moved character, how far its winning copy's number is from its own. */
   readonly #copies = new CharMap<number>();
   readonly #pieces = new CharMap<Piece>();
+  readonly #losers: Char[] = [];
 
   /** Returns whether a piece is news, and could be true. */
   admits({ source, copy }: Piece): boolean {
@@ -26,9 +27,12 @@ export class Lineage {
     const { source, copy } = piece;
     let at = 0;
     for (const [first, length] of runsOf(source)) {
-      const won = source.slice(at, at + length).filter((char) => {
+      const won = source.slice(at, at + length).filter((char, offset) => {
         const rival = this.copyOf(char);
-        return rival === undefined || beats(piece, this.pieceOf(rival)!);
+        if (rival === undefined) return true;
+        const wins = beats(piece, this.pieceOf(rival)!);
+        this.#losers.push(wins ? rival : copy + at + offset);
+        return wins;
       });
       for (const run of runsOf(won)) this.#copies.set(...run, copy + at - first);
       at += length;
@@ -52,8 +56,21 @@ export class Lineage {
   }
 
   home(char: Char): Char {
-    let home = this.root(char);
-    for (let copy = this.copyOf(home); copy !== undefined; copy = this.copyOf(home)) home = copy;
-    return home;
+    return this.#latest(this.root(char));
+  }
+
+  /** Whether two moves have ever taken the same character. */
+  get hasTwins(): boolean {
+    return this.#losers.length > 0;
+  }
+
+  /** Returns what the copies that have lost against another have become, shown or not. */
+  twins(): Char[] {
+    return this.#losers.map((char) => this.#latest(char));
+  }
+
+  #latest(char: Char): Char {
+    for (let copy = this.copyOf(char); copy !== undefined; copy = this.copyOf(char)) char = copy;
+    return char;
   }
 }

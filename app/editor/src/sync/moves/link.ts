@@ -46,11 +46,7 @@ export class MoveLink {
   receive(report?: Uint8Array): void {
     if (report) this.moves.hear(report);
     else this.moves.settle();
-    if (!this.moves.doubts.isDue) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.moves.checkDoubts();
-    }, SETTLE_MS);
+    this.#checkSoon();
   }
 
   close(): void {
@@ -66,6 +62,15 @@ export class MoveLink {
     if (!this.options.isSaved()) return;
     this.unconfirmed = [];
     for (const trace of this.moves.traces.all) trace.savedAt ??= Date.now();
+  }
+
+  #checkSoon(): void {
+    if (!this.moves.doubts.isDue) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      this.moves.checkDoubts();
+      this.#checkSoon();
+    }, SETTLE_MS);
   }
 
   readonly #report = (report: Uint8Array): void => {

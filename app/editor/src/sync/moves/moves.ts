@@ -7,7 +7,7 @@ import * as Y from "yjs";
 import { decodeId } from "../positions/relative-position.ts";
 import { type Arrival, arrive } from "./arrival.ts";
 import { Caret } from "./caret.ts";
-import { type Char, charOf, Chars, charsFrom, charsOf, type Clocks, textOf } from "./chars.ts";
+import { type Char, charOf, Chars, charsFrom, charsOf, type Clocks, isNewer, textOf } from "./chars.ts";
 import { type Doubt, Doubts } from "./doubts.ts";
 import { Lineage } from "./lineage.ts";
 import { type Edit, isPasteOf, piecesOf, readEdits } from "./own-move.ts";
@@ -46,12 +46,13 @@ export class Moves {
   readonly #repairer: Repairer;
   #cut: Edit | null = null;
   #waiting: Move[] = [];
+  #hasFollowed = false;
 
   constructor(text: Y.Text) {
     this.chars = new Chars(text);
     this.own = new OwnText(this.chars, this.lineage);
     this.caret = new Caret(this.chars, this.lineage, this.own);
-    this.traces = new Traces(this.chars, this.own);
+    this.traces = new Traces(this.chars, this.lineage, this.own);
     this.doubts = new Doubts(this.chars, this.lineage, this.own, this.traces);
     this.#repairer = new Repairer(this.chars, this.lineage, this.own);
     this.chars.doc.on("beforeObserverCalls", (tr) => this.#watch(tr));
@@ -77,7 +78,7 @@ export class Moves {
     for (const listener of this.listeners) listener(arrived.length > 0);
   }
 
-  /** Tells the writer of edits that may have crossed a move without a report. Call it a moment after a colleague's change. */
+  /** Tells the writer of edits that a move may have harmed. Call it again and again while `doubts.isDue`. */
   checkDoubts(): void {
     for (const doubt of this.doubts.check()) this.events?.doubt(doubt);
   }
@@ -103,8 +104,15 @@ export class Moves {
     for (const listener of this.listeners) queueMicrotask(() => listener(true));
   }
 
+  /** Like `announce`, for what Undo has written. Undo finds its place through the colleagues' moves, so the result is checked. */
+  announceUndo(move: Move): void {
+    this.announce(move);
+    if (this.#hasFollowed && move.pieces.length > 0) this.doubts.noteMove(move);
+  }
+
   #follow(move: Move): void {
     const { chars, own } = this;
+    this.#hasFollowed = true;
     // The user may have deleted a copy before hearing that it is one.
     const deleted = move.pieces.flatMap(({ source, copy }) => charsFrom(copy, source.length).filter((char) => own.isDeleted(char)));
     // The deletion passes to the family's root. An entry that stayed behind would count again when a reloaded page hears the report anew.
@@ -115,6 +123,8 @@ export class Moves {
       return;
     this.doubts.noteMove(move);
     const repairs = this.#repairer.plan(move, arrival);
+    // A reloaded page hears earlier reports again, before those of its user's later moves.
+    if (move.pieces.every(({ copy }) => !isNewer(copy, this.doubts.seen))) repairs.stranded = [];
     const overruled = this.#overruled(arrival);
     if (this.events?.mayWrite() === false) {
       const revived = repairs.unwanted.filter((char) => own.isDeleted(char));
@@ -129,12 +139,12 @@ export class Moves {
     );
     for (const { letters, spot } of repairs.stuck) this.#doubt("moved", letters, [spot.char]);
     if (repairs.unwanted.length + repairs.stranded.length === 0) return;
-    for (const { letters, spot } of repairs.stranded) this.doubts.noteRepair(letters, spot);
     const seen = Y.decodeStateVector(Y.encodeStateVector(chars.doc));
     this.isRepairing = true;
     const pieces = chars.doc.transact((tr) => this.#repairer.apply(tr, repairs), this);
     this.isRepairing = false;
     this.announce({ pieces, seen });
+    this.doubts.noteMove({ pieces, seen });
     this.#reportTwins(
       arrival.twins.filter((char) => own.has(char) && !chars.isShown(char)),
       seen,
@@ -165,7 +175,7 @@ export class Moves {
 
   #doubt(did: Doubt["did"], own: readonly Char[], theirs: readonly Char[]): void {
     const words = this.chars.read(own);
-    if (/[\p{L}\p{N}]/u.test(words)) this.events?.doubt({ did, own: words, theirs: this.doubts.linesAround(theirs) });
+    if (/[\p{L}\p{N}]/u.test(words)) this.events?.doubt({ did, own: words, theirs: this.traces.linesAround(theirs) });
   }
 
   #watch(tr: Y.Transaction): void {
@@ -173,14 +183,17 @@ export class Moves {
     const isUsers = tr.local && tr.origin !== this;
     const isAtCaret = !(tr.origin instanceof Y.UndoManager) && this.intent !== "move" && this.intent !== "cells";
     const caret = isUsers && isAtCaret ? this.caret.lost : null;
+    const items = [...insertedItems(tr)];
+    const isKey = isUsers && isAtCaret && items.length === 1 && /^.$/u.test(textOf(items[0]!));
+    const continues = isKey && this.caret.isTyping;
     // The letters that a filler is for come next.
-    if (isUsers && this.intent !== "filler") this.caret.release();
+    if (isUsers && this.intent !== "filler") this.caret.release(isKey);
     const lost = isUsers ? null : this.caret.watch(tr);
     if (lost) this.traces.noteLostCaret(lost);
-    for (const item of insertedItems(tr)) {
+    for (const item of items) {
       if (tr.local) this.own.clients.add(item.id.client);
       if (isUsers) this.own.write(item, caret);
-      if (isUsers) this.traces.noteWritten(charOf(item.id), item.length, caret !== null);
+      if (isUsers) this.traces.noteWritten(charOf(item.id), item.length, { isAtLostCaret: caret !== null, continues });
       if (isUsers && this.intent === "filler") for (const char of charsOf(item)) this.own.fillers.set(char, "row");
       if (isUsers && this.intent === "frame") this.own.anchors.set(charOf(item.id), item.length, null);
       if (!tr.local && !item.deleted) this.doubts.notePasted(item, tr.deleteSet.clients.size > 0);
@@ -190,7 +203,7 @@ export class Moves {
     Y.iterateDeletedStructs(tr, tr.deleteSet, (item) => {
       if (!(item instanceof Y.Item)) return;
       this.own.setDeleted(charsOf(item), true);
-      this.traces.noteDeleted(charOf(item.id), textOf(item));
+      this.traces.noteDeleted(charOf(item.id), textOf(item), this.intent === "cut" || !isAtCaret);
     });
     const { intent } = this;
     this.intent = null;
@@ -203,12 +216,18 @@ export class Moves {
     const cut = intent === "paste" ? this.#cut : null;
     if (intent === "paste" && !(cut && isPasteOf(cut.deleted, edits[0]!.inserted))) return;
     const pieces = edits.flatMap((edit) =>
-      piecesOf(this.lineage, (cut ?? edit).deleted, edit.inserted, (char) => this.own.isDeleted(char)),
+      piecesOf(this.chars, this.lineage, (cut ?? edit).deleted, edit.inserted, (char) => this.own.isDeleted(char)),
     );
     // The numbers that a list gets anew are no moved text.
     const isNumber = ({ copy, source }: Piece): boolean =>
       intent === "move" && pieces.length > 1 && source.every((_, at) => /\d/.test(this.chars.letter(copy + at)));
-    this.announce({ pieces: pieces.filter((piece) => !isNumber(piece)), seen: (cut ?? edits[0]!).seen });
+    const move = { pieces: pieces.filter((piece) => !isNumber(piece)), seen: (cut ?? edits[0]!).seen };
+    if (!/^\n|\n$/.test(edits[0]!.inserted.text)) this.traces.notePhrase(move);
+    this.announce(move);
+    // The user may have moved a second copy, which is about to go.
+    const copies = move.pieces.flatMap(({ copy, source }) => charsFrom(copy, source.length));
+    const twins = copies.filter((char) => this.lineage.home(char) !== char);
+    this.#doubt("moved", twins, this.traces.shownHomes(twins));
   }
 }
 

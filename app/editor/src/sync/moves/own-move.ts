@@ -42,14 +42,15 @@ export function readEdits(chars: Chars, tr: Y.Transaction, isByLine: boolean): E
 }
 
 /** Returns nothing if the inserted text is another. Only those characters move that `isHeld` accepts. */
-export function piecesOf(lineage: Lineage, deleted: Side, inserted: Side, isHeld: (char: Char) => boolean): Piece[] {
+export function piecesOf(chars: Chars, lineage: Lineage, deleted: Side, inserted: Side, isHeld: (char: Char) => boolean): Piece[] {
   const matches = align(deleted.text, inserted.text);
   const pieces: Omit<Piece, "size">[] = [];
   for (const { from, to, length } of matches) {
     let piece: Omit<Piece, "size"> | null = null;
     for (let at = 0; at < length; at++) {
       const [char, copy] = [deleted.chars[from + at]!, inserted.chars[to + at]!];
-      const home = lineage.home(char);
+      // A home that is shown is a second copy, which the user has not moved.
+      const home = chars.isShown(lineage.home(char)) ? char : lineage.home(char);
       const before = piece?.source.at(-1);
       // A colleague may have moved a part of the text between the cut and the paste.
       const isBeside =

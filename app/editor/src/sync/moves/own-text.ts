@@ -44,7 +44,9 @@ export class OwnText {
     const [left] = this.chars.shownBeyond({ char: first, side: -1 }, 1);
     const [right] = this.chars.shownBeyond({ char: first + item.length - 1, side: 1 }, 1);
     const side = sticksTo(this.chars.letter(left), textOf(item), this.chars.letter(right));
-    if (!caret && side !== 0 && left === first - 1 && item.length === 1) return;
+    // A key behind the user's moved lines belongs to the next line.
+    const continues = left === first - 1 && !(this.chars.letter(left) === "\n" && this.lineage.pieceOf(left));
+    if (!caret && side !== 0 && continues && item.length === 1) return;
     const char = side > 0 ? right : left;
     this.anchors.set(first, item.length, caret ?? (side === 0 || char === undefined ? null : { char, side: side > 0 ? -1 : 1 }));
   }

@@ -7,6 +7,7 @@ import type * as Y from "yjs";
 import type { Arrival } from "./arrival.ts";
 import { type Char, type Chars, isNewer, type Spot } from "./chars.ts";
 import type { Lineage } from "./lineage.ts";
+import { memo } from "./memo.ts";
 import type { OwnText } from "./own-text.ts";
 import type { Move, Piece } from "./report.ts";
 
@@ -25,11 +26,6 @@ export interface Repairs {
   stranded: Stranded[];
   /** Letters that stay, because their place has been moved into them. */
   stuck: Stranded[];
-}
-
-function memo<K, V>(compute: (key: K) => V): (key: K) => V {
-  const known = new Map<K, V>();
-  return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;
 }
 
 export class Repairer {

@@ -15,7 +15,7 @@ interface Saved {
   clients: number[];
   anchors: [Id, length: number, anchor: [Id, -1 | 1] | null][];
   deletions: [Id, length: number, isDeleted: boolean][];
-  traces: (Omit<Trace, "run" | "left" | "right"> & { run: [Id, number]; left: Id[]; right: Id[] })[];
+  traces: (Omit<Trace, "runs" | "left" | "right"> & { runs: [Id, number][]; left: Id[]; right: Id[] })[];
   reports: string[];
   seen: Id[];
 }
@@ -33,7 +33,7 @@ export function saveMoves({ chars, own, traces }: Moves, reports: readonly Uint8
     deletions: own.deletions.entries.slice(-MAX_ENTRIES).map(({ first, length, value }) => [write(first), length, value]),
     traces: traces.all.map((trace) => ({
       ...trace,
-      run: [write(trace.run[0]), trace.run[1]],
+      runs: trace.runs.map(([first, length]) => [write(first), length]),
       left: trace.left.map(write),
       right: trace.right.map(write),
     })),
@@ -58,7 +58,7 @@ function remember({ doubts, own, traces }: Moves, saved: Saved): void {
   for (const [first, length, isDeleted] of saved.deletions) own.deletions.set(read(first), length, isDeleted);
   traces.all = saved.traces.map((trace) => ({
     ...trace,
-    run: [read(trace.run[0]), trace.run[1]],
+    runs: trace.runs.map(([first, length]) => [read(first), length]),
     left: trace.left.map(read),
     right: trace.right.map(read),
   }));

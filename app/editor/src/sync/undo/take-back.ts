@@ -1,7 +1,7 @@
 /** Takes back one undo step in the text as it is now. */
 import * as Y from "yjs";
 
-import { type Char, charOf, charsFrom, type Clocks, idOf, isNewer } from "../moves/chars.ts";
+import { type Char, charOf, charsFrom, charsOf, type Clocks, idOf, isNewer } from "../moves/chars.ts";
 import type { Moves } from "../moves/moves.ts";
 import { asPassage, type Move, type Piece } from "../moves/report.ts";
 import { movedRange } from "./moved-range.ts";
@@ -43,6 +43,10 @@ export function takeBack(moves: Moves, tr: Y.Transaction, step: Step): Move[] {
   );
   const written = writeBack(moves, tr, deleted, moved, step.seen);
   chars.delete(tr, doomed);
+  // A second copy may show these letters already, so that nothing was written for them.
+  const wanted = deleted.flatMap(charsOf);
+  moves.own.setDeleted(wanted, false);
+  moves.traces.noteUndo(wanted);
   // Typed letters that are in a colleague's clipboard must not come back with the paste.
   moves.own.setDeleted(
     inserted.filter((char) => !lineage.pieceOf(char)),
@@ -60,13 +64,13 @@ export function takeBack(moves: Moves, tr: Y.Transaction, step: Step): Move[] {
  * Returns the pieces that move back, each with its text as it is now. A paste only goes back if a colleague has written in it, whose words
  * would otherwise be gone until the cut is undone too.
  */
-function returnsOf(moves: Moves, pieces: readonly Piece[], { deletions, seen }: Step): Map<Piece, Char[]> {
+function returnsOf(moves: Moves, pieces: Piece[], { deletions, seen }: Step): Map<Piece, Char[]> {
   if (pieces.length === 0) return new Map();
   const { lineage } = moves;
   const [rank, taken] = [moves.chars.ranks(), new Set<Char>()];
   const homes = new Set(pieces.flatMap(({ source }) => source.map((char) => lineage.home(char))));
   const ranges = pieces.map((piece) => {
-    const range = movedRange(moves, piece, rank, seen).filter((char) => !taken.has(char));
+    const range = movedRange(moves, { pieces, seen }, piece, rank).filter((char) => !taken.has(char));
     for (const char of range) taken.add(char);
     return [piece, range] as const;
   });

@@ -45,7 +45,7 @@ export class TextUndo extends Y.UndoManager {
     this[flag] = true;
     try {
       const step = { ...stackItem, seen: stackItem.meta.get(SEEN) as Clocks, before: stack.map(({ deletions }) => deletions) };
-      for (const move of this.doc.transact((tr) => takeBack(this.moves, tr, step), this)) this.moves.announce(move);
+      for (const move of this.doc.transact((tr) => takeBack(this.moves, tr, step), this)) this.moves.announceUndo(move);
     } finally {
       this[flag] = false;
     }

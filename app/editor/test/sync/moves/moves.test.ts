@@ -249,3 +249,95 @@ test("a reload raises no doubt about the user's own edits", async () => {
   await settle(...people);
   assert.deepEqual(ann.doubts, []);
 });
+
+const LINES = "one two three\nfour five six\nseven eight nine\n";
+const drag = (person: Replica, words: string, at: number): Replica => person.drag(...rangeOf(person, words), at);
+
+test("what people do on purpose to fresh words raises no doubt", async () => {
+  const deeds: Record<string, (ann: Replica, bo: Replica) => unknown> = {
+    "a colleague corrects a letter": (_, bo) => erase(bo, "k").type("c"),
+    "a colleague breaks the line": (_, bo) => after(bo, "sekond").type("\n"),
+  };
+  const deedsAfterMove: typeof deeds = {
+    "the writer corrects a letter": (ann) => erase(ann, "k").type("c"),
+    "the writer breaks the line": (ann) => after(ann, "sekond").type("\n"),
+    "the writer moves one of the words": (ann) => after(ann.cut(...rangeOf(ann, "sekond ")), "eight ").paste(),
+    "the writer moves all of the words": (ann) => after(ann.cut(...rangeOf(ann, "sekond half ")), "eight ").paste(),
+    "the writer moves their neighbours": (ann) => drag(ann, "two three", 0),
+  };
+  for (const [name, deed] of Object.entries({ ...deeds, ...deedsAfterMove })) {
+    const people = await team(LINES);
+    const [ann, bo] = people;
+    after(ann, "one ").type("sekond half ");
+    if (name in deedsAfterMove) drag(bo, "one two three\n", LINES.indexOf("seven"));
+    await settle(...people);
+    deed(ann, bo);
+    await settle(...people);
+    assert.deepEqual([ann.doubts, bo.doubts], [[], []], name);
+  }
+});
+
+test("a word that is typed right behind pasted lines follows its own line", async () => {
+  const people = await team(LINES);
+  const [ann, bo] = people;
+  after(ann.cut(...rangeOf(ann, "one two three\n")), "six\n")
+    .paste()
+    .type("then ");
+  drag(bo, "seven eight nine\n", 0);
+  await expectText(people, "then seven eight nine\nfour five six\none two three\n");
+});
+
+test("whoever deletes a word in a second copy is told that the word is back", async () => {
+  const people = await team(LINES);
+  const [ann, bo, cy] = people;
+  drag(ann, "four five six\n", 0);
+  drag(bo, "four five six\n", LINES.length);
+  await Promise.all([ann.send(), bo.send()]);
+  cy.receive();
+  cy.delete(cy.text.lastIndexOf("five "), cy.text.lastIndexOf("six"));
+  await expectText(people, "four five six\none two three\nseven eight nine\n");
+  assert.deepEqual(cy.doubts, [{ did: "deleted", own: "five ", theirs: "four five six" }]);
+});
+
+test("moving a second copy and undoing that loses nothing", async () => {
+  const people = await team(LINES);
+  const [ann, bo, cy] = people;
+  drag(ann, "four five six\n", 0);
+  drag(bo, "four five six\n", LINES.length);
+  await Promise.all([ann.send(), bo.send()]);
+  cy.receive();
+  cy.drag(cy.text.lastIndexOf("four"), cy.text.length, cy.text.indexOf("seven")).undo.undo();
+  await settle(...people);
+  assert.deepEqual(cy.text.trim().split("\n").sort(), LINES.trim().split("\n").sort());
+  assert.equal(cy.doubts[0]?.did, "moved");
+});
+
+test("undoing a move keeps lines whole when a colleague has moved words across their edge", async () => {
+  for (const [words, goal, expected] of [
+    ["two ", "eight ", "one three\nfour five six\nseven eight two nine\n"],
+    ["eight ", "six\n", "eight one two three\nfour five six\nseven nine\n"],
+  ] as const) {
+    const people = await team(LINES);
+    const [ann, bo] = people;
+    drag(ann, "one two three\n", LINES.indexOf("seven"));
+    await settle(...people);
+    after(bo.cut(...rangeOf(bo, words)), goal).paste();
+    await settle(...people);
+    ann.undo.undo();
+    await expectText(people, expected);
+  }
+});
+
+test("a word that was deleted in a second copy and brought back stays through the next move", async () => {
+  const people = await team(LINES);
+  const [ann, bo, cy] = people;
+  drag(ann, "four five six\n", 0);
+  drag(bo, "four five six\n", LINES.length);
+  await Promise.all([ann.send(), bo.send()]);
+  cy.receive();
+  cy.begin().delete(cy.text.lastIndexOf("five "), cy.text.lastIndexOf("six")).undo.undo();
+  await settle(...people);
+  drag(ann, "four five six\n", LINES.indexOf("seven"));
+  await expectText(people, LINES);
+  assert.deepEqual(cy.doubts, []);
+});

@@ -30,6 +30,8 @@ const TANGLES = {
   "a word that the user has deleted goes from a second copy too": 1431,
   "lines that are pasted in front of stranded letters do not follow those into a line": 1421,
   "whoever's repair has torn a line is told": 1502,
+  "the writer of a word that a crossing has split sees the whole word": 5222,
+  "the writer of words that have left their line together is told": 3007,
 };
 
 for (const [name, seed] of Object.entries(TANGLES)) {
