@@ -75,13 +75,23 @@ export class Doubts {
       ...this.chars.shownBeyond({ char: copy, side: -1 }, 1),
       ...this.chars.shownBeyond({ char: copy + source.length - 1, side: 1 }, 1),
     ];
-    const moved = new Set(pieces.flatMap((piece) => [...piece.source, ...beside(piece)]).map((char) => this.lineage.root(char)));
+    const among = (some: Char[]): ((char: Char) => boolean) => {
+      const roots = new Set(some.map((char) => this.lineage.root(char)));
+      return (char) => roots.has(this.lineage.root(char));
+    };
+    const [isMoved, isBeside] = [among(pieces.flatMap(({ source }) => source)), among(pieces.flatMap(beside))];
     const isUnseen = ({ isDeletion, runs }: Trace): boolean =>
       isDeletion || runs.some(([first, length]) => isNewer(first + length - 1, seen));
-    this.#watch(
-      (trace) => isUnseen(trace) || isRecent(trace),
-      (trace) => [...trace.left, ...trace.right, ...editedBy(trace)].some((char) => moved.has(this.lineage.root(char))),
-    );
+    const isTouched = (trace: Trace): boolean => {
+      const edited = editedBy(trace);
+      // Whoever moves typed words that they have seen, without those words' neighbours, does so on purpose.
+      const mayBreak = isUnseen(trace) || this.lineage.pieceOf(edited.at(-1)!);
+      return (
+        edited.some(isBeside) ||
+        [...trace.left, ...trace.right, ...(mayBreak ? edited : [])].some((char) => isMoved(char) || isBeside(char))
+      );
+    };
+    this.#watch((trace) => isUnseen(trace) || isRecent(trace), isTouched);
   }
 
   /** Starts to watch the fresh edits beside deleted text. The user may have written in a second copy, which goes without a report. */

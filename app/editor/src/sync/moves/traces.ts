@@ -82,7 +82,7 @@ export class Traces {
 
   noteDeleted(first: Char, text: string, isMove: boolean): void {
     const last = this.all.at(-1);
-    const [start, length] = last?.isDeletion && this.#deleted.length < CONTEXT ? last.runs[0]! : [NaN, 0];
+    const [start, length] = last?.isDeletion && last.isMove === isMove && this.#deleted.length < CONTEXT ? last.runs[0]! : [NaN, 0];
     const side = start + length === first ? 1 : first + text.length === start ? -1 : 0;
     this.#deleted = (side === 0 ? text : side > 0 ? this.#deleted + text : text + this.#deleted).slice(0, MAX_DELETED);
     if (side !== 0) this.all.pop();

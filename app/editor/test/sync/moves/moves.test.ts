@@ -256,6 +256,7 @@ const drag = (person: Replica, words: string, at: number): Replica => person.dra
 test("what people do on purpose to fresh words raises no doubt", async () => {
   const deeds: Record<string, (ann: Replica, bo: Replica) => unknown> = {
     "a colleague corrects a letter": (_, bo) => erase(bo, "k").type("c"),
+    "a colleague moves the words": (_, bo) => after(bo.cut(...rangeOf(bo, "sekond half ")), "eight ").paste(),
     "a colleague breaks the line": (_, bo) => after(bo, "sekond").type("\n"),
   };
   const deedsAfterMove: typeof deeds = {
