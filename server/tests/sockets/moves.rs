@@ -30,15 +30,13 @@ fn ids(client: &Client, words: &str) -> Vec<ID> {
 /// Deletes some words, writes `copy` at the end, and returns a report which says that the words became the copy.
 async fn rewrite(client: &mut Client, words: &str, copy: &str) -> Vec<u8> {
     let (source, me) = (ids(client, words), client.doc.client_id());
-    let seen = client.doc.transact().state_vector();
-    let clocks = seen.iter().flat_map(|(client, clock)| [client.get(), u64::from(*clock)]);
+    let clock = client.doc.transact().state_vector().get(&me);
     client.delete(offset(&client.text(), words), length(words)).await;
     client.insert(length(&client.text()), copy).await;
     let count = u64::from(length(words));
     let runs = source.iter().flat_map(|id| [id.client.get(), u64::from(id.clock), 1]);
     let mut report = Vec::new();
-    for number in [1, me.get(), u64::from(seen.get(&me)), 0, count, count].into_iter().chain(runs).chain([seen.len() as u64]).chain(clocks)
-    {
+    for number in [1, me.get(), u64::from(clock), 0, count, count].into_iter().chain(runs).chain([0]) {
         put(&mut report, number);
     }
     report
@@ -110,16 +108,18 @@ async fn a_comment_stays_when_only_the_middle_of_its_passage_moves(db: PgPool) {
 }
 
 #[testkit::test]
-async fn words_that_the_mover_had_not_seen_do_not_hold_a_comment_back(db: PgPool) {
+async fn a_comment_whose_first_word_is_deleted_keeps_to_its_own_words(db: PgPool) {
     let fixture = Fixture::new(db).await;
-    let (mut ada, mut bo) = (commented(&fixture).await, fixture.open_editor().await);
-    let report = rewrite(&mut ada, "ship on Friday.", "ship on Friday.").await;
-    bo.insert(offset(PLAN, "not"), "under any circumstances ").await;
-    bo.wait_saved().await;
-    send_report(&mut ada, &report).await;
-
-    let words: Vec<String> = passages(&fixture).await.into_iter().map(|(_, words)| words).collect();
-    assert_eq!(words, ["not ", "ship on Friday."]);
+    let mut ada = commented(&fixture).await;
+    let (intruder, own) = ("Some longer text has landed in the gap. ", "will not ship on Friday.");
+    ada.delete(offset(PLAN, "We"), 2).await;
+    for (words, expected) in [(intruder, format!(" {own}")), (own, own.into())] {
+        ada.insert(offset(&ada.text(), own), intruder).await;
+        let report = rewrite(&mut ada, words, words).await;
+        send_report(&mut ada, &report).await;
+        let found = passages(&fixture).await;
+        assert!(found.iter().any(|(_, passage)| *passage == expected), "{words}: {found:?}");
+    }
 }
 
 #[testkit::test]

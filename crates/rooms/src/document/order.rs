@@ -86,18 +86,6 @@ impl Order {
         Some((self.rank_of(id).ok()?, id.1))
     }
 
-    /// Counts the characters from `first` to `last`, deleted or not, that are newer than some clocks. `first` must not come after `last`.
-    pub fn count_newer(&self, first: Id, last: Id, clocks: &BTreeMap<u64, u32>) -> Option<u32> {
-        let (start, end) = (self.find(first).ok()?, self.find(last).ok()?);
-        let runs = std::iter::successors(Some(start), |&at| (at != end).then(|| self.sequence.next(at)));
-        let newer = runs.map(|at| {
-            let run = &self.runs[at];
-            let (from, to) = (if at == start { first.1 } else { run.id.1 }, if at == end { last.1 + 1 } else { run.end().1 });
-            to.saturating_sub(from.max(clocks.get(&run.id.0).copied().unwrap_or(0)))
-        });
-        Some(newer.fold(0, u32::saturating_add))
-    }
-
     /// Checks the rule, and puts a run in its place.
     fn insert(&mut self, new: Run) -> Result<(), Forged> {
         let right = self.split(self.find(new.right)?, new.right.1);

@@ -1,7 +1,5 @@
 //! Checks a report against the text, and carries anchors along. A false report must not put a comment on other words.
 
-use std::collections::BTreeMap;
-
 use model::anchor::AnchorRange;
 use yrs::updates::decoder::Decode;
 use yrs::updates::encoder::Encode;
@@ -17,11 +15,7 @@ const SLACK: u32 = 20;
 
 /// The parts of a report whose copy is known to read as its source did.
 #[derive(Debug)]
-pub struct CheckedMove {
-    runs: Vec<Run>,
-    /// The mover's clocks.
-    seen: BTreeMap<u64, u32>,
-}
+pub struct CheckedMove(Vec<Run>);
 
 impl CheckedMove {
     /// Returns `None` if a copy differs from its source.
@@ -41,19 +35,20 @@ impl CheckedMove {
                 }
             }
         }
-        Some(Self { runs, seen: report.seen.clone() })
+        Some(Self(runs))
     }
 
-    /// Returns where a passage is now, if the move has taken both its ends or the greater part of it.
+    /// Returns where a passage is now, if the move has taken it.
     ///
-    /// A passage that stands on both sides of the moved text stays, because its comment may have been written between the cut and the paste.
+    /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So the passage goes
+    /// with those letters, and with its greater part if they are parted or both deleted.
     pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
         let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
         let Some(order) = document.order()? else { return Ok(None) };
         let (Some(from), Some(to)) = (order.place(start), order.place(end)) else { return Ok(None) };
         let overlaps =
             |run: &&Run| order.place(run.source) <= Some(to) && order.place((run.source.0, run.source.1 + run.length - 1)) >= Some(from);
-        let pairs = self.runs.iter().filter(overlaps).flat_map(|run| run.pairs());
+        let pairs = self.0.iter().filter(overlaps).flat_map(|run| run.pairs());
         let inside: Vec<(Id, Id)> = pairs.filter(|(source, _)| (Some(from)..=Some(to)).contains(&order.place(*source))).collect();
         let place = |(source, _): &&(Id, Id)| order.place(*source);
         let (Some(&(first, first_copy)), Some(&(last, last_copy))) = (inside.iter().min_by_key(place), inside.iter().max_by_key(place))
@@ -61,17 +56,14 @@ impl CheckedMove {
             return Ok(None);
         };
         let is_in_order = order.place(first_copy) <= order.place(last_copy);
-        // Letters that the mover had not seen were not left behind on purpose, and their writer's page moves them next.
-        let unseen = order.count_newer(start, end, &self.seen).unwrap_or(0);
         let moved = range_of(first_copy, last_copy);
-        let ranges = [range.clone(), range_of(first, last), moved.clone()];
-        let [Some((rest_from, rest_to)), Some((gap_from, gap_to)), Some((now_from, now_to))] = document.resolve(&ranges)?[..] else {
-            return Ok(None);
-        };
+        let ranges = [range.clone(), moved.clone(), range_of(start, start), range_of(end, end)];
+        let lengths: Vec<_> = document.resolve(&ranges)?.iter().map(|found| found.map(|(from, to)| to - from)).collect();
+        let [Some(rest), Some(now), Some(start_left), Some(end_left)] = lengths[..] else { return Ok(None) };
         let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
-        let stands_around = rest_from < gap_from && gap_to < rest_to;
-        let is_taken = (first, last) == (start, end) || (count > (rest_to - rest_from).saturating_sub(unseen) && !stands_around);
-        Ok((is_in_order && is_taken && now_to - now_from <= 2 * count + SLACK).then_some(moved))
+        let (has_taken_an_end, has_left_an_end) = (first == start || last == end, start_left + end_left > 0);
+        let is_taken = if has_taken_an_end == has_left_an_end { count > rest } else { has_taken_an_end };
+        Ok((is_in_order && is_taken && now <= 2 * count + SLACK).then_some(moved))
     }
 }
 

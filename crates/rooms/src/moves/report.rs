@@ -1,7 +1,5 @@
 //! A report as `app/editor/src/sync/moves/report.ts` writes it.
 
-use std::collections::BTreeMap;
-
 use crate::scan::{Deletes, Id};
 use crate::varint::{Malformed, Reader};
 
@@ -24,8 +22,6 @@ impl Run {
 #[derive(Debug)]
 pub struct Report {
     pub runs: Vec<Run>,
-    /// The mover's clocks.
-    pub seen: BTreeMap<u64, u32>,
 }
 
 impl Report {
@@ -51,8 +47,11 @@ impl Report {
                 return Err(Malformed);
             }
         }
-        let seen = (0..reader.number()?).map(|_| read_id(&mut reader)).collect::<Result<_, Malformed>>()?;
-        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs, seen }) } else { Err(Malformed) }
+        // The mover's clocks.
+        for _ in 0..reader.number()? {
+            read_id(&mut reader)?;
+        }
+        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs }) } else { Err(Malformed) }
     }
 
     pub fn sources(&self) -> Vec<Deletes> {
