@@ -41,7 +41,7 @@ impl CheckedMove {
     /// Returns where a passage is now, if the move has taken it.
     ///
     /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So the passage goes
-    /// with those letters, and with its greater part if they are parted or both deleted.
+    /// with those letters, and with its greater part if a move parts them.
     pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
         let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
         let Some(order) = document.order()? else { return Ok(None) };
@@ -61,8 +61,7 @@ impl CheckedMove {
         let lengths: Vec<_> = document.resolve(&ranges)?.iter().map(|found| found.map(|(from, to)| to - from)).collect();
         let [Some(rest), Some(now), Some(start_left), Some(end_left)] = lengths[..] else { return Ok(None) };
         let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
-        let (has_taken_an_end, has_left_an_end) = (first == start || last == end, start_left + end_left > 0);
-        let is_taken = if has_taken_an_end == has_left_an_end { count > rest } else { has_taken_an_end };
+        let is_taken = (first == start || last == end) && (start_left + end_left == 0 || count > rest);
         Ok((is_in_order && is_taken && now <= 2 * count + SLACK).then_some(moved))
     }
 }
