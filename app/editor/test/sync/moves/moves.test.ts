@@ -288,25 +288,28 @@ test("a word that is typed right behind pasted lines follows its own line", asyn
   await expectText(people, "then seven eight nine\nfour five six\none two three\n");
 });
 
-test("whoever deletes a word in a second copy is told that the word is back", async () => {
+/** The third person sees a line twice, because neither of its movers has heard of the other. */
+async function teamWithTwoCopies(): Promise<[Replica, Replica, Replica]> {
   const people = await team(LINES);
   const [ann, bo, cy] = people;
   drag(ann, "four five six\n", 0);
   drag(bo, "four five six\n", LINES.length);
   await Promise.all([ann.send(), bo.send()]);
   cy.receive();
+  return people;
+}
+
+test("whoever deletes a word in a second copy is told that the word is back", async () => {
+  const people = await teamWithTwoCopies();
+  const [, , cy] = people;
   cy.delete(cy.text.lastIndexOf("five "), cy.text.lastIndexOf("six"));
   await expectText(people, "four five six\none two three\nseven eight nine\n");
   assert.deepEqual(cy.doubts, [{ did: "deleted", own: "five ", theirs: "four five six" }]);
 });
 
 test("moving a second copy and undoing that loses nothing", async () => {
-  const people = await team(LINES);
-  const [ann, bo, cy] = people;
-  drag(ann, "four five six\n", 0);
-  drag(bo, "four five six\n", LINES.length);
-  await Promise.all([ann.send(), bo.send()]);
-  cy.receive();
+  const people = await teamWithTwoCopies();
+  const [, , cy] = people;
   cy.drag(cy.text.lastIndexOf("four"), cy.text.length, cy.text.indexOf("seven")).undo.undo();
   await settle(...people);
   assert.deepEqual(cy.text.trim().split("\n").sort(), LINES.trim().split("\n").sort());
@@ -330,12 +333,8 @@ test("undoing a move keeps lines whole when a colleague has moved words across t
 });
 
 test("a word that was deleted in a second copy and brought back stays through the next move", async () => {
-  const people = await team(LINES);
-  const [ann, bo, cy] = people;
-  drag(ann, "four five six\n", 0);
-  drag(bo, "four five six\n", LINES.length);
-  await Promise.all([ann.send(), bo.send()]);
-  cy.receive();
+  const people = await teamWithTwoCopies();
+  const [ann, , cy] = people;
   cy.begin().delete(cy.text.lastIndexOf("five "), cy.text.lastIndexOf("six")).undo.undo();
   await settle(...people);
   drag(ann, "four five six\n", LINES.indexOf("seven"));
