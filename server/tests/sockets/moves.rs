@@ -123,6 +123,21 @@ async fn a_comment_whose_first_word_is_deleted_keeps_to_its_own_words(db: PgPool
 }
 
 #[testkit::test]
+async fn a_comment_whose_ends_are_both_deleted_does_not_follow_text_that_landed_between_them(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut ada = commented(&fixture).await;
+    let (intruder, own) = ("Some longer text has landed in the gap. ", " will not ship on ");
+    for end in ["Friday.", "We"] {
+        ada.delete(offset(PLAN, end), length(end)).await;
+    }
+    ada.insert(offset(&ada.text(), "will"), intruder).await;
+    let report = rewrite(&mut ada, intruder, intruder).await;
+    send_report(&mut ada, &report).await;
+
+    assert_eq!(passages(&fixture).await, [(6, own.into()), (12, "not ship".into())]);
+}
+
+#[testkit::test]
 async fn a_false_report_moves_no_comment_and_reaches_nobody(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut ada = commented(&fixture).await;
