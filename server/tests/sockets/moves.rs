@@ -29,10 +29,15 @@ fn ids(client: &Client, words: &str) -> Vec<ID> {
 
 /// Deletes some words, writes `copy` at the end, and returns a report which says that the words became the copy.
 async fn rewrite(client: &mut Client, words: &str, copy: &str) -> Vec<u8> {
+    rewrite_at(client, words, copy, length(&client.text()) - length(words)).await
+}
+
+/// Like `rewrite`, with the copy at an offset of the text that remains.
+async fn rewrite_at(client: &mut Client, words: &str, copy: &str, at: u32) -> Vec<u8> {
     let (source, me) = (ids(client, words), client.doc.client_id());
     let clock = client.doc.transact().state_vector().get(&me);
     client.delete(offset(&client.text(), words), length(words)).await;
-    client.insert(length(&client.text()), copy).await;
+    client.insert(at, copy).await;
     let count = u64::from(length(words));
     let runs = source.iter().flat_map(|id| [id.client.get(), u64::from(id.clock), 1]);
     let mut report = Vec::new();
@@ -135,6 +140,30 @@ async fn a_comment_whose_ends_are_both_deleted_does_not_follow_text_that_landed_
     send_report(&mut ada, &report).await;
 
     assert_eq!(passages(&fixture).await, [(6, own.into()), (12, "not ship".into())]);
+}
+
+#[testkit::test]
+async fn text_that_is_moved_to_where_a_comment_has_lost_its_first_word_stays_outside_the_comment(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut ada = commented(&fixture).await;
+    let report = rewrite_at(&mut ada, "End.", "End.", offset(PLAN, "will")).await;
+    ada.delete(offset(PLAN, "We "), 3).await;
+    send_report(&mut ada, &report).await;
+
+    assert_eq!(passages(&fixture).await, [(10, "will not ship on Friday.".into()), (15, "not ship".into())]);
+}
+
+#[testkit::test]
+async fn a_comment_whose_words_are_deleted_does_not_pass_to_text_that_is_moved_into_their_place(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut ada = commented(&fixture).await;
+    let report = rewrite_at(&mut ada, "End.", "End.", offset(PLAN, "ship")).await;
+    for words in ["ship on Friday.", "We will not "] {
+        ada.delete(offset(&ada.text(), words), length(words)).await;
+    }
+    send_report(&mut ada, &report).await;
+
+    assert_eq!(passages(&fixture).await, []);
 }
 
 #[testkit::test]

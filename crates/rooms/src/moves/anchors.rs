@@ -38,12 +38,20 @@ impl CheckedMove {
         Some(Self(runs))
     }
 
+    /// Returns where a passage is after the move, if its anchor must change.
+    pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
+        let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
+        match self.taken(document, start, end)? {
+            None => self.trimmed(document, start, end),
+            taken => Ok(taken),
+        }
+    }
+
     /// Returns where a passage is now, if the move has taken it.
     ///
     /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So the passage goes
     /// with those letters, and with its greater part if a move parts them.
-    pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
-        let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
+    fn taken(&self, document: &mut Document, start: Id, end: Id) -> Result<Option<AnchorRange>, Damaged> {
         let Some(order) = document.order()? else { return Ok(None) };
         let (Some(from), Some(to)) = (order.place(start), order.place(end)) else { return Ok(None) };
         let overlaps =
@@ -57,12 +65,45 @@ impl CheckedMove {
         };
         let is_in_order = order.place(first_copy) <= order.place(last_copy);
         let moved = range_of(first_copy, last_copy);
-        let ranges = [range.clone(), moved.clone(), range_of(start, start), range_of(end, end)];
+        let ranges = [range_of(start, end), moved.clone(), range_of(start, start), range_of(end, end)];
         let lengths: Vec<_> = document.resolve(&ranges)?.iter().map(|found| found.map(|(from, to)| to - from)).collect();
         let [Some(rest), Some(now), Some(start_left), Some(end_left)] = lengths[..] else { return Ok(None) };
         let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
         let is_taken = (first == start || last == end) && (start_left + end_left == 0 || count > rest);
         Ok((is_in_order && is_taken && now <= 2 * count + SLACK).then_some(moved))
+    }
+
+    /// Returns a passage without the copies that have landed at its edges, where its own first or last letters are deleted.
+    fn trimmed(&self, document: &mut Document, start: Id, end: Id) -> Result<Option<AnchorRange>, Damaged> {
+        let Some(order) = document.order()? else { return Ok(None) };
+        let inside = self.0.iter().filter(|run| (order.place(start)..=order.place(end)).contains(&order.place(run.copy)));
+        let copies: Vec<_> = inside.map(|run| range_of(run.copy, (run.copy.0, run.copy.1 + run.length - 1))).collect();
+        if copies.is_empty() {
+            return Ok(None);
+        }
+        let [Some(passage), Some(first), Some(last)] =
+            document.resolve(&[range_of(start, end), range_of(start, start), range_of(end, end)])?[..]
+        else {
+            return Ok(None);
+        };
+        let mut copies: Vec<(u32, u32)> = document.resolve(&copies)?.into_iter().flatten().collect();
+        copies.sort_unstable();
+        let (mut from, mut to) = passage;
+        if first.0 == first.1 {
+            from = copies.iter().fold(from, |from, copy| if copy.0 <= from { from.max(copy.1) } else { from });
+        }
+        if last.0 == last.1 {
+            to = copies.iter().rfold(to, |to, copy| if copy.1 >= to { to.min(copy.0) } else { to });
+        }
+        if (from, to) == passage {
+            Ok(None)
+        } else if from < to {
+            Ok(document.anchor(&[(from, to)])?.pop().flatten())
+        } else {
+            // A deleted letter is an empty range that nothing can land in.
+            let deleted = if first.0 == first.1 { start } else { end };
+            Ok(Some(range_of(deleted, deleted)))
+        }
     }
 }
 
