@@ -56,7 +56,7 @@ date: 2019-10-08
 
 ## Context
 
-Refunds are [booked twice](Ledger_65550.md#double-entry).
+Refunds are [booked twice](Ledger_65550.md#double-entry), as [the terms](attachments/65540/65542.pdf) say.
 
 ![Flow](attachments/65540/65541.png?width=120)
 
@@ -168,6 +168,8 @@ test('Word files, the pages of a Confluence space and Obsidian’s notes become 
   expect(await textOf(page, 'Refunds_65540.html')).toBe(REFUNDS)
   await page.getByRole('link', { name: 'Refunds' }).click()
   await expect(page.getByRole('img', { name: 'Flow' })).toHaveJSProperty('naturalWidth', 120)
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'the terms' }).click()])
+  expect(fs.readFileSync(await download.path(), 'utf8')).toMatch(/^%PDF/)
   await page.getByRole('link', { name: 'booked twice' }).click()
   await expect(page).toHaveURL(/\/designs\/\d+#s-double-entry$/)
 
