@@ -5,7 +5,8 @@ import type { EditorState } from "@codemirror/state";
 import { textBlockAt } from "../../markdown/elements/text-ranges.ts";
 import { type Fence, fenceAt, partAt } from "../typing/markers/edges/fence.ts";
 import { copiedText } from "../typing/markers/selected.ts";
-import { afterItemMark } from "../preview/visible/spans.ts";
+import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
+import { afterItemMark, inlineMarkers, lineMarks, skip } from "../preview/visible/spans.ts";
 import { type Grid, RULE, selectedGrid } from "../../markdown/table/grid.ts";
 import { marginAt } from "./paste-lines.ts";
 
@@ -39,14 +40,26 @@ function copiedLines(state: EditorState): string {
   const outer = /^[\s>]*/.exec(line.text)![0];
   const margin = isOneBlock || opened ? marginAt(state, block!.from + 1) : outer;
   const [first, ...later] = copiedText(state).split("\n");
+  if (endsBeforeWords(state)) later.splice(-1, 1, "");
   const isInside = from >= line.from + margin.length && later.every((text) => text === "" || text.startsWith(margin.trimEnd()));
   const unindent = (text: string): string => text.slice(text.startsWith(margin) ? margin.length : margin.trimEnd().length);
   const marksEnd = Math.min(from, Math.max(line.from + outer.length, afterItemMark(state, line.from)));
   const marks = isOneBlock || opened || first === "" ? "" : state.sliceDoc(line.from + (isInside ? margin.length : 0), marksEnd);
   const lines = [marks + first, ...(isInside ? later.map(unindent) : later)];
+  // Without a blank line, the last of several blocks would join the words that it is pasted before.
+  if (!closed && state.doc.lineAt(to).length === 0 && to < state.doc.length && lines.slice(1, -2).includes("") && lines.at(-2) !== "")
+    lines.push("");
   if (opened && opened.to < to) lines.unshift(state.sliceDoc(opened.from, state.doc.lineAt(opened.from).to));
   if (closed && from <= closed.from) lines.push(state.sliceDoc(closed.close.from, closed.close.to));
   return lines.join("\n");
+}
+
+/** Whether a selection of several lines has only the marks of its last line, such as the `##` of the next heading. */
+export function endsBeforeWords(state: EditorState): boolean {
+  const { from, to } = state.selection.main;
+  const line = state.doc.lineAt(to);
+  const words = skip(lineMarks(state, to), afterItemMark(state, line.from), true);
+  return from < line.from && to < line.to && skip(inlineMarkers(state, to), to, false) <= words && !continuesVerbatim(state, to);
 }
 
 /** Returns the code block or formula whose lines of content hold a position. */

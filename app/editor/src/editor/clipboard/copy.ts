@@ -10,7 +10,7 @@ import { afterMargin, isAtEdge } from "../typing/paragraphs/lines.ts";
 import { isLive } from "../basics/is-live.ts";
 import { selectedGrid } from "../../markdown/table/grid.ts";
 import { selectedCells } from "../table/input.ts";
-import { copiedSource } from "./copied-source.ts";
+import { copiedSource, endsBeforeWords } from "./copied-source.ts";
 import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
 
 const TYPE = "application/x-quorum-text";
@@ -42,7 +42,7 @@ export function copySelection(state: EditorState): { text: string; own: Copied }
   const [markdown, seen] = cells === null ? [copiedSource(state), visibleSlice(state, main)] : [cells, seenCells(state)];
   const bare = (text: string): string => text.replace(/[\s\\]|<br>/g, "");
   const isWords = bare(markdown) === bare(seen);
-  const endsMidLine = main.to > state.doc.lineAt(main.to).from && !isAtEdge(state, main.to, 1);
+  const endsMidLine = main.to > state.doc.lineAt(main.to).from && !isAtEdge(state, main.to, 1) && !endsBeforeWords(state);
   const place = markdown.includes("\n") ? placeOf(state) : "";
   const own: Copied = {
     kind: isWords && cells === null ? "words" : "markdown",

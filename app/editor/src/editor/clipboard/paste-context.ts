@@ -1,6 +1,8 @@
 /** Fits pasted Markdown to its destination: blocks get their own lines inside the surrounding quote or list item, and items join a list as items. */
 import type { EditorState } from "@codemirror/state";
 
+import { inlineMarkers, lineMarks, skip } from "../preview/visible/spans.ts";
+import { isBlank, neighbour } from "../typing/paragraphs/lines.ts";
 import { flattenBlocks } from "./cells.ts";
 
 const ITEM = /^(?:[-+*]|\d+[.)])\s+/;
@@ -26,6 +28,15 @@ export function pasteStart(state: EditorState, markdown: string): number {
   return from - (marker?.length ?? 0);
 }
 
+/** Returns the place and the text for blocks that are pasted before a heading's first word. Inside the heading, they would leave it empty. */
+export function aboveHeading(state: EditorState, pasted: string): { from: number; insert: string } | null {
+  const { from, empty } = state.selection.main;
+  const [line, markdown] = [state.doc.lineAt(from), trimStart(pasted)];
+  const mark = lineMarks(state, from).find(({ kind }) => kind === "Heading");
+  const isAtStart = empty && mark?.from === line.from && from < line.to && skip(inlineMarkers(state, from), from, false) === mark.to;
+  return isAtStart && markdown.includes("\n") && BLOCK.test(markdown) ? { from: line.from, insert: `${markdown.trimEnd()}\n\n` } : null;
+}
+
 /** Returns the text to insert from `pasteStart` to the end of the selection. If it `endsMidLine`, the words after the selection continue its last line. */
 export function fitToContext(state: EditorState, pasted: string, endsMidLine = false): string {
   const [from, to] = [pasteStart(state, pasted), state.selection.main.to];
@@ -40,8 +51,10 @@ export function fitToContext(state: EditorState, pasted: string, endsMidLine = f
   const joinsList = ITEM.test(first.text.slice(quote.length)) && ITEM.test(markdown);
   const lastBlock = markdown.trimEnd().split("\n\n").at(-1)!.trimStart();
   const endsInFence = /\n(?:`{3,}|\$\$)$/.test(markdown.trimEnd());
-  const endsInBlock = endsInFence || BLOCK.test(lastBlock) || BEFORE_ITEMS.test(lastBlock);
-  if (joinsList || (endsInBlock && to < state.doc.length)) markdown = markdown.replace(/\n+$/, "");
+  const endsInGap = markdown.endsWith("\n\n") && markdown.trim() !== "";
+  const endsInBlock = endsInFence || endsInGap || BLOCK.test(lastBlock) || BEFORE_ITEMS.test(lastBlock);
+  const needsGap = endsInGap && !joinsList && isAtEnd && !isBlank(neighbour(state, last, 1)?.text ?? "");
+  if (joinsList || (endsInBlock && to < state.doc.length)) markdown = markdown.replace(/\n+$/, needsGap ? "\n" : "");
 
   const margin = joinsList ? quote : quote + " ".repeat(item.length);
   const separator = `\n${margin.trimEnd()}\n${margin}`;

@@ -11,7 +11,7 @@ import { contentOf } from "../../markdown/table/row-lines.ts";
 import { escapeCell, flattenBlocks, parseMarkdownTable, parseTabSeparated, type Rows, toMarkdownTable } from "./cells.ts";
 import { type Copied, placeOf } from "./copy.ts";
 import { cellsOverCells, literalCells, overwriteCells } from "./paste-cells.ts";
-import { fitToContext, pasteStart } from "./paste-context.ts";
+import { aboveHeading, fitToContext, pasteStart } from "./paste-context.ts";
 import { isBetterPlain, isMarkdown, isSource, keepLines, unwrap } from "./paste-kind.ts";
 import { withLineBreaks } from "./paste-lines.ts";
 import { hasIndentation, isDiff } from "./paste-loss.ts";
@@ -150,6 +150,8 @@ export function markdownEdit(
     const cells = parseMarkdownTable(markdown) ?? [[flattenBlocks(markdown)]];
     return cells.flat().length > 1 ? cellsEdit(state, cells) : sourceEdit(state, extract(escapeCell(cells[0]![0]!), main.from));
   }
+  const above = aboveHeading(state, markdown);
+  if (above) return { changes: { from: above.from, insert: extract(above.insert, above.from) }, userEvent: "input.paste" };
   const [from, fitted] = [pasteStart(state, markdown), fitToContext(state, markdown, endsMidLine)];
   const { before, after } = gapsAroundRows(state, main, fitted);
   const insert = before + extract(fitted, from + before.length);

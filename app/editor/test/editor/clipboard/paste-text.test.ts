@@ -144,12 +144,34 @@ test("cutting and pasting in one place changes nothing that is read", () => {
     "> a«b\n\nc»d",
     "a« [b»c](u)",
     "a«\nb» c",
+    "a\n\n## «b\n\nc\n\n## »d",
+    "a\n\n«b\n\n### »c",
   ];
   for (const marked of texts) {
     const writer = new Writer(marked);
     const [before, clipboard] = [read(writer.source), writer.copy()];
     assert.equal(read(writer.replace("", "delete.cut").paste(clipboard).source), before, marked);
   }
+});
+
+test("a section that is selected up to the next block arrives whole, and without that block's mark", () => {
+  const section = "## Plan\n\nWe ship.";
+  const ends = ["\n\n## »Why", "\n\n### **»Why**", "\n\n- »Why", "\n\n> »Why", "\n\n»Why", "\n»\n## Why"];
+  const places: [string, string][] = [
+    ["p\n^\n## F", `p\n\n${section}\n^\n## F`],
+    ["p\n\n## ^F", `p\n\n${section}\n\n## ^F`],
+    ["p\n\n^q", `p\n\n${section}\n\n^q`],
+    ["p^\n\nq", `p\n\n${section}^\n\nq`],
+    ["p\n\n^\n\nq", `p\n\n${section}^\n\nq`],
+  ];
+  checkCopies(
+    ends.flatMap((end) => places.map(([place, result]): [string, string, string] => [`## «Plan\n\nWe ship.${end}`, place, result])),
+  );
+  checkCopies([
+    ["## «Plan\n\nWe ship.»", "## ^F", `${section}\n\n## ^F`],
+    ["- «a\n- b\n- »c", "## ^F", "- a\n- b\n\n## ^F"],
+    ["«We ship.\n\n## »Why", "p\n^\nq", "p\n\nWe ship.\n\n^\nq"],
+  ]);
 });
 
 test("two numbered items stay numbered items", () => {

@@ -36,8 +36,13 @@ export function blankBetween(one: Line, other: Line): string {
   return first.slice(0, shared).trimEnd();
 }
 
+interface Gap {
+  from: number;
+  insert: string;
+}
+
 /** Returns the blank lines for what is now between `first` and `last` in `doc`, and was the caret's line in `state`. */
-function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): ChangeSpec[] {
+function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): Gap[] {
   if (!state.facet(isLive)) return [];
   const line = state.doc.lineAt(state.selection.main.head);
   const [above, below] = [neighbour(state, line, -1), neighbour(state, line, 1)];
@@ -47,7 +52,7 @@ function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): Cha
     !isBlank(doc.line(other).text) &&
     !(ROW.test(own.text) && WHOLE_ROW.test(doc.line(other).text)) &&
     !(ITEM.test(unescaped(own.text)) && isInList(block));
-  const gaps: ChangeSpec[] = [];
+  const gaps: Gap[] = [];
   // The dash that begins an item has made a heading of the paragraph above.
   const isOpen = upper !== null && (upper.to > above!.to || isParagraph(upper));
   if (isOpen && !BROKEN.test(above!.text) && first.number > 1 && wouldJoin(upper, first, first.number - 1))
@@ -76,8 +81,10 @@ const addGaps = EditorState.transactionFilter.of((tr) => {
   const { from, to } = state.doc.lineAt(state.selection.main.head);
   const [first, last] = [tr.newDoc.lineAt(tr.changes.mapPos(from, -1)), tr.newDoc.lineAt(tr.changes.mapPos(to, 1))];
   const words = unescaped(first.text);
-  if ((UNDECIDED.test(words) && isBesideItemOrRow(state)) || isBlank(unescaped(last.text))) return tr;
-  const changes = gapsAround(state, tr.newDoc, first, last);
+  if (UNDECIDED.test(words) && isBesideItemOrRow(state)) return tr;
+  // A paste that ends with a line end has nothing to join to the line below.
+  const isNeeded = (gap: Gap): boolean => !isBlank(unescaped(last.text)) || (gap.from < first.from && !isBlank(words));
+  const changes = gapsAround(state, tr.newDoc, first, last).filter(isNeeded);
   // A finished underline removes the blank line above again.
   const effects =
     /^[\s>]*[-=]$/.test(words) && !isBlank(neighbour(state, state.doc.lineAt(from), -1)?.text ?? "") ? setStarted.of(true) : [];
