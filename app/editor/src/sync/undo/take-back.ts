@@ -64,13 +64,15 @@ export function takeBack(moves: Moves, tr: Y.Transaction, step: Step): Move[] {
  * Returns the pieces that move back, each with its text as it is now. A paste only goes back if a colleague has written in it, whose words
  * would otherwise be gone until the cut is undone too.
  */
-function returnsOf(moves: Moves, pieces: Piece[], { deletions, seen }: Step): Map<Piece, Char[]> {
+function returnsOf(moves: Moves, pieces: Piece[], { insertions, deletions, seen }: Step): Map<Piece, Char[]> {
   if (pieces.length === 0) return new Map();
   const { lineage } = moves;
   const [rank, taken] = [moves.chars.ranks(), new Set<Char>()];
   const homes = new Set(pieces.flatMap(({ source }) => source.map((char) => lineage.home(char))));
+  // The marks and margins that the step itself has added fit only the new place.
+  const isAdded = (char: Char): boolean => !homes.has(char) && Y.isDeleted(insertions, idOf(lineage.root(char)));
   const ranges = pieces.map((piece) => {
-    const range = movedRange(moves, { pieces, seen }, piece, rank).filter((char) => !taken.has(char));
+    const range = movedRange(moves, { pieces, seen }, piece, rank).filter((char) => !taken.has(char) && !isAdded(char));
     for (const char of range) taken.add(char);
     return [piece, range] as const;
   });
