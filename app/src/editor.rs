@@ -56,6 +56,10 @@ extern "C" {
     #[wasm_bindgen(method, js_name = scrollTo)]
     pub fn scroll_to(this: &Mounted, offset: u32, y: i32);
 
+    /// Puts a heading below the bars. The editor looks for the anchor first, because edits may have outdated the offset.
+    #[wasm_bindgen(method, js_name = showHeading)]
+    pub fn show_heading(this: &Mounted, offset: u32, anchor: &str);
+
     /// Editor only: sets the mode to `reading`, `writing` or `suggesting`.
     #[wasm_bindgen(method, js_name = setMode)]
     pub fn set_mode(this: &Mounted, mode: &str);

@@ -1,5 +1,6 @@
 // The outline beside a text: the current heading, navigation and narrow screens.
 import { audit, expect, test } from '../fixtures/quorum.ts'
+import { editor, openForTwo } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
 test('the outline marks the current heading and collapses', async ({ team }) => {
@@ -52,4 +53,20 @@ test('a long outline scrolls to the current heading', async ({ team }) => {
     await expect(here).toBeInViewport({ ratio: 1 })
     await expect(heading).toBeInViewport()
   }
+})
+
+test('in the editor, the outline leads to a heading that has moved since the outline was fetched', async ({ team }) => {
+  const paragraph = `${'Words to scroll past. '.repeat(150)}\n\n`
+  const { ann: { page } } = await openForTwo(team, `## Storage\n\n${paragraph}## Network\n\n${paragraph}`, 'editor')
+  await page.setViewportSize({ width: 1500, height: 600 })
+  const link = page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Network' })
+  await expect(link).toBeVisible()
+  await page.route('**/rpc/proposals/outline*', () => {})
+  await editor(page).getByText('Storage').click()
+  await page.keyboard.press('End')
+  await page.keyboard.press('Enter')
+  await page.keyboard.insertText('New words above. '.repeat(150))
+  await link.click()
+  await expect.poll(async () => (await editor(page).getByText('Network').boundingBox())?.y).toBeLessThan(100)
+  await expect(editor(page).getByText('Network')).toBeInViewport({ ratio: 1 })
 })

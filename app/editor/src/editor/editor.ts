@@ -54,10 +54,6 @@ export const loadTemplateEditor = () => whenLoaded(() => import("./setup/mount.t
 /** So is the code that writes the Markdown of comments and suggestions. Whoever sends one must hear of a failure at once. */
 export const loadWriter = () => import("./plain-fields/writer.ts");
 
-function onDoubt(doubt: Doubt): void {
-  void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt));
-}
-
 class Editor implements EditorHandle {
   readonly #emit: Emit;
   readonly #proposal: string;
@@ -88,7 +84,7 @@ class Editor implements EditorHandle {
     this.#proposal = options.proposal;
     this.#blocked = new BlockedNotice(root);
     this.#untilReady = reachIntoWindow(root);
-    this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true, onDoubt });
+    this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true, onDoubt: this.#onDoubt });
     const { text, awareness } = this.#shared;
     this.#threads = new ThreadMarks(text, () => this.#place.onThreads(), this.#shared.moves);
     this.#suggestionMarks = new SuggestionMarks(text, this.#shared.suggestions);
@@ -144,6 +140,10 @@ class Editor implements EditorHandle {
     this.#place.scrollTo(offset, y);
   }
 
+  showHeading(offset: number, anchor: string): void {
+    void this.#place.showHeading(offset, anchor);
+  }
+
   setMode(mode: string): void {
     this.#shared.setMode(MODES[mode] ?? "reading");
     if (this.#ready) this.#bind();
@@ -197,6 +197,12 @@ class Editor implements EditorHandle {
     this.#view.destroy();
     this.#shared.destroy();
   }
+
+  readonly #onDoubt = (doubt: Doubt): void => {
+    const text = (): string => (this.#destroyed ? "" : this.#view.state.doc.toString());
+    const host = { text, goTo: (offset: number) => this.goTo(offset), focus: () => this.focus() };
+    void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt, host));
+  };
 
   #extensions(root: HTMLElement): Extension {
     const { text, awareness } = this.#shared;

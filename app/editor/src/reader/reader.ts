@@ -123,6 +123,10 @@ class Reader implements ReaderHandle {
     this.#place.scrollTo(offset, y);
   }
 
+  showHeading(offset: number): void {
+    this.#place.showHeading(offset);
+  }
+
   destroy(): void {
     for (const stop of this.#cleanups.splice(0)) stop();
     this.#place.destroy();

@@ -20,16 +20,22 @@ struct Position {
 pub struct ReadingPosition {
     proposal: ProposalId,
     wanted: RwSignal<Option<(ComparisonSide, Position)>>,
+    /// The offset and the anchor of a heading that the user has chosen in the shown text.
+    heading: RwSignal<Option<(u32, String)>>,
 }
 
 impl ReadingPosition {
     pub fn new(proposal: ProposalId) -> Self {
-        Self { proposal, wanted: RwSignal::new(None) }
+        Self { proposal, wanted: RwSignal::new(None), heading: RwSignal::new(None) }
     }
 
     /// Asks for an offset of a text to be shown `y` px below the window's top.
     pub fn show(self, text: ComparisonSide, offset: u32, y: i32) {
         self.wanted.set(Some((text, Position { offset, y })));
+    }
+
+    pub fn show_heading(self, offset: u32, anchor: String) {
+        self.heading.set(Some((offset, anchor)));
     }
 
     pub fn forget(self) {
@@ -56,6 +62,10 @@ impl ReadingPosition {
         if let Some((_, Position { offset, y })) = self.wanted.get().filter(|(side, _)| *side == text) {
             self.forget();
             mounted.scroll_to(offset, y);
+        }
+        self.heading.track();
+        if let Some((offset, anchor)) = self.heading.try_update_untracked(Option::take).flatten() {
+            mounted.show_heading(offset, &anchor);
         }
     }
 }

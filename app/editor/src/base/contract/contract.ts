@@ -71,6 +71,8 @@ export interface ReaderHandle {
   position(evenAtTop?: boolean): Position | null;
   /** Puts an offset at `y`, and keeps it there until the user scrolls. */
   scrollTo(offset: number, y: number): void;
+  /** Puts a heading below the bars. The editor looks for the anchor first, because edits may have outdated the offset. */
+  showHeading(offset: number, anchor: string): void;
   destroy(): void;
 }
 

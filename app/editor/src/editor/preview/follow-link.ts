@@ -15,9 +15,13 @@ export async function followLink(view: EditorView, address: string): Promise<voi
   else window.open(href, "_blank", "noopener,noreferrer");
 }
 
+export function findFragment(view: EditorView, fragment: string): number | undefined {
+  return findAnchor(anchorsIn(view.state.doc.toString()), fragment);
+}
+
 /** Returns whether the text has such a heading or anchor. */
 export function goToFragment(view: EditorView, fragment: string): boolean {
-  const at = findAnchor(anchorsIn(view.state.doc.toString()), fragment);
+  const at = findFragment(view, fragment);
   if (at === undefined) return false;
   const [go] = view.state.facet(goToLine);
   if (go) go(at);

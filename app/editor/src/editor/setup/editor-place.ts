@@ -7,6 +7,7 @@ import { followOutline } from "../../base/viewport/outline.ts";
 import { PlaceKeeper } from "../../base/viewport/place/place-keeper.ts";
 import { awaitedPosition, storePosition, takePosition } from "../../base/viewport/place/return.ts";
 import { toBase } from "../../sync/positions/base-text.ts";
+import { MARGINS } from "../basics/text-editing.ts";
 import { EditedText } from "./shown-text.ts";
 
 /** Often enough for the outline to keep up. */
@@ -65,6 +66,14 @@ export class EditorPlace {
   scrollTo(offset: number, y: number): void {
     if (this.#isReady) this.#keeper.scrollTo(offset, y);
     else this.#waiting = { offset, y };
+  }
+
+  async showHeading(offset: number, anchor: string): Promise<void> {
+    if (!this.#isReady) return this.scrollTo(offset, MARGINS.top);
+    const links = anchor === "" ? null : await import("../preview/follow-link.ts").catch(() => null);
+    if (this.#abort.signal.aborted) return;
+    const at = links?.findFragment(this.#view, `#${anchor}`);
+    this.#keeper.showHeading(at === undefined ? offset : toBase(this.#view.state, at, 1));
   }
 
   scrollToThread(thread: string, y: number): void {

@@ -61,6 +61,7 @@ class Deferred<H extends ReaderHandle> {
         this.#wanted = { offset, y };
         this.call((handle) => handle.scrollTo(offset, y));
       },
+      showHeading: (offset, anchor) => this.call((handle) => handle.showHeading(offset, anchor)),
       destroy: () => this.destroy(),
     };
   }

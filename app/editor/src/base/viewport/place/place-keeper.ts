@@ -8,6 +8,8 @@ import { isOnScreen, readingBand, sheetTop } from "../screen.ts";
 
 /** A passage is comfortably in view if its first line is this far from the edges, in px. */
 const COMFORT = { above: 16, below: 96 };
+/** The space between the bars and a chosen heading, in px. */
+const ABOVE_HEADING = 20;
 
 /** What a view knows about its text. Offsets are UTF-16 units of the source, and tops are px from the viewport's top. */
 export interface ShownText {
@@ -69,6 +71,10 @@ export class PlaceKeeper {
     this.#text.uncover?.(offset, y);
     this.#hold(() => this.#text.topAt(offset), y, true);
     this.#placed = { offset, y };
+  }
+
+  showHeading(offset: number): void {
+    this.scrollTo(offset, readingBand().top + ABOVE_HEADING);
   }
 
   scrollToThread(id: string, y: number): void {

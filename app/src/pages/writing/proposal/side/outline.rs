@@ -24,8 +24,6 @@ use crate::pages::writing::proposal::context::ProposalPageContext;
 const STRETCH: usize = 100;
 /// How long a pause in typing must be, for each section, before the outline is fetched again.
 const PAUSE_PER_SECTION: Duration = Duration::from_millis(4);
-/// Where a chosen heading comes to stand, in px from the window's top.
-const HEADING_TOP: i32 = 72;
 
 /// Follows the text: on a switch, after typing, and when the live text is fetched again.
 pub(super) fn use_outline(initial: Option<Vec<OutlineEntry>>) -> Refetchable<Vec<OutlineEntry>> {
@@ -92,11 +90,10 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     // Only a rendered text has the link's target.
     let on_choose = Callback::new(move |(index, event): (usize, MouseEvent)| {
         close.run(());
-        let reading = ctx.view.get_untracked().reading();
-        let is_rendered = reading.is_some_and(|reading| reading.view == DiffMode::Rendered);
-        if let Some(from) = sections.with_untracked(|sections| Some(sections.get(index)?.from)).filter(|_| !is_rendered) {
+        let is_rendered = ctx.view.get_untracked().reading().is_some_and(|reading| reading.view == DiffMode::Rendered);
+        if let Some(section) = sections.with_untracked(|sections| sections.get(index).cloned()).filter(|_| !is_rendered) {
             event.prevent_default();
-            ctx.margin.position.show(reading.map_or(ComparisonSide::Live, |reading| reading.to), from, HEADING_TOP);
+            ctx.margin.position.show_heading(section.from, section.anchor.unwrap_or_default());
         }
     });
     let folds = OutlineState::default();
