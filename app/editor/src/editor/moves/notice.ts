@@ -16,7 +16,7 @@ const MAX_SOUGHT_LINES = 20;
 const STYLE = `
 .notice.versions { max-inline-size: 34rem; box-shadow: var(--shadow-high); pointer-events: auto; }
 .versions > div { min-inline-size: 0; max-block-size: min(16rem, 28vh); overflow: auto; }
-.versions dl { display: grid; grid-template-columns: auto 1fr; gap: var(--space-1) var(--space-3); margin: var(--space-2) 0 0; }
+.versions dl { display: grid; grid-template-columns: auto 1fr; align-items: baseline; gap: var(--space-1) var(--space-3); margin: var(--space-2) 0 0; }
 .versions dt { font-weight: 600; }
 .versions dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere; }
 @media (width < 720px) { .versions dl { grid-template-columns: 1fr; } }`;
