@@ -154,16 +154,27 @@ async fn text_that_is_moved_to_where_a_comment_has_lost_its_first_word_stays_out
 }
 
 #[testkit::test]
-async fn a_comment_whose_words_are_deleted_does_not_pass_to_text_that_is_moved_into_their_place(db: PgPool) {
+async fn a_comment_stays_whole_when_its_first_words_are_written_again_in_their_place(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut ada = commented(&fixture).await;
-    let report = rewrite_at(&mut ada, "End.", "End.", offset(PLAN, "ship")).await;
-    for words in ["ship on Friday.", "We will not "] {
-        ada.delete(offset(&ada.text(), words), length(words)).await;
-    }
+    ada.insert(offset(PLAN, "Friday"), "a ").await;
+    let report = rewrite_at(&mut ada, "We will not ship on ", "We will not ship on ", 6).await;
     send_report(&mut ada, &report).await;
 
-    assert_eq!(passages(&fixture).await, []);
+    assert_eq!(passages(&fixture).await, [(6, "We will not ship on a Friday.".into()), (14, "not ship".into())]);
+}
+
+#[testkit::test]
+async fn a_comment_that_a_move_parts_takes_only_the_line_of_its_own_last_letter_along(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut ada = commented(&fixture).await;
+    let (intruder, own) = ("Another line.\n", "will not ship on Friday.");
+    ada.insert(offset(PLAN, own), intruder).await;
+    let words = format!("{intruder}{own}");
+    let report = rewrite(&mut ada, &words, &words).await;
+    send_report(&mut ada, &report).await;
+
+    assert_eq!(passages(&fixture).await[0], (length(&ada.text()) - length(own), own.into()));
 }
 
 #[testkit::test]

@@ -1,5 +1,7 @@
 //! Checks a report against the text, and carries anchors along. A false report must not put a comment on other words.
 
+use std::collections::HashSet;
+
 use model::anchor::AnchorRange;
 use yrs::updates::decoder::Decode;
 use yrs::updates::encoder::Encode;
@@ -11,16 +13,20 @@ use crate::document::{Damaged, Document};
 use crate::scan::Id;
 
 /// A passage may be this much longer than twice its moved characters, for the margins of a list and for edits that came with the move.
-const SLACK: u32 = 20;
+const SLACK: usize = 20;
 
 /// The parts of a report whose copy is known to read as its source did.
 #[derive(Debug)]
-pub struct CheckedMove(Vec<Run>);
+pub struct CheckedMove {
+    runs: Vec<Run>,
+    /// The sources that are line ends.
+    line_ends: HashSet<Id>,
+}
 
 impl CheckedMove {
     /// Returns `None` if a copy differs from its source.
     pub fn check(report: &Report, letters: &Letters<'_>) -> Option<Self> {
-        let mut runs: Vec<Run> = Vec::new();
+        let (mut runs, mut line_ends) = (Vec::<Run>::new(), HashSet::new());
         for run in &report.runs {
             let texts = letters.read(run.source, run.length).into_iter().zip(letters.read(run.copy, run.length));
             for ((source, copy), units) in run.pairs().zip(texts) {
@@ -28,6 +34,7 @@ impl CheckedMove {
                 if old != new {
                     return None;
                 }
+                line_ends.extend((old == u16::from(b'\n')).then_some(source));
                 let ends_at = |start: Id, length: u32, id: Id| (start.0, start.1 + length) == id;
                 match runs.last_mut() {
                     Some(last) if ends_at(last.source, last.length, source) && ends_at(last.copy, last.length, copy) => last.length += 1,
@@ -35,76 +42,83 @@ impl CheckedMove {
                 }
             }
         }
-        Some(Self(runs))
+        Some(Self { runs, line_ends })
     }
 
     /// Returns where a passage is after the move, if its anchor must change.
+    ///
+    /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So a passage goes
+    /// only with those letters.
     pub fn carry(&self, document: &mut Document, range: &AnchorRange) -> Result<Option<AnchorRange>, Damaged> {
         let (Some(start), Some(end)) = (id_of(&range.start), id_of(&range.end)) else { return Ok(None) };
-        match self.taken(document, start, end)? {
-            None => self.trimmed(document, start, end),
-            taken => Ok(taken),
-        }
-    }
-
-    /// Returns where a passage is now, if the move has taken it.
-    ///
-    /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So the passage goes
-    /// with those letters, and with its greater part if a move parts them.
-    fn taken(&self, document: &mut Document, start: Id, end: Id) -> Result<Option<AnchorRange>, Damaged> {
         let Some(order) = document.order()? else { return Ok(None) };
         let (Some(from), Some(to)) = (order.place(start), order.place(end)) else { return Ok(None) };
-        let overlaps =
-            |run: &&Run| order.place(run.source) <= Some(to) && order.place((run.source.0, run.source.1 + run.length - 1)) >= Some(from);
-        let pairs = self.0.iter().filter(overlaps).flat_map(|run| run.pairs());
-        let inside: Vec<(Id, Id)> = pairs.filter(|(source, _)| (Some(from)..=Some(to)).contains(&order.place(*source))).collect();
-        let place = |(source, _): &&(Id, Id)| order.place(*source);
-        let (Some(&(first, first_copy)), Some(&(last, last_copy))) = (inside.iter().min_by_key(place), inside.iter().max_by_key(place))
-        else {
+        let is_inside = |id| order.place(id).is_some_and(|place| (from..=to).contains(&place));
+        let overlaps = |run: &&Run| order.place(run.source) <= Some(to) && order.place(last_of(run.source, run)) >= Some(from);
+        let mut taken: Vec<_> = self.runs.iter().filter(overlaps).flat_map(|run| run.pairs()).filter(|pair| is_inside(pair.0)).collect();
+        taken.sort_by_cached_key(|(source, _)| order.place(*source));
+        let landed: Vec<_> = self.runs.iter().filter(|run| is_inside(run.copy) && !is_inside(run.source)).collect();
+        let has_taken_an_end = taken.first().is_some_and(|first| first.0 == start) || taken.last().is_some_and(|last| last.0 == end);
+        if !has_taken_an_end && landed.is_empty() {
             return Ok(None);
-        };
-        let is_in_order = order.place(first_copy) <= order.place(last_copy);
-        let moved = range_of(first_copy, last_copy);
-        let ranges = [range_of(start, end), moved.clone(), range_of(start, start), range_of(end, end)];
-        let lengths: Vec<_> = document.resolve(&ranges)?.iter().map(|found| found.map(|(from, to)| to - from)).collect();
-        let [Some(rest), Some(now), Some(start_left), Some(end_left)] = lengths[..] else { return Ok(None) };
-        let count = u32::try_from(inside.len()).map_err(|_| Damaged)?;
-        let is_taken = (first == start || last == end) && (start_left + end_left == 0 || count > rest);
-        Ok((is_in_order && is_taken && now <= 2 * count + SLACK).then_some(moved))
+        }
+        let passage = Passage { start, end, has_start: length(document, start, start)? > 0, has_end: length(document, end, end)? > 0 };
+        match (passage.has_start || passage.has_end, has_taken_an_end) {
+            (false, true) => copy_of(document, &taken),
+            (true, true) => self.parted(document, &passage, &taken),
+            (true, false) => trimmed(document, &passage, &landed),
+            (false, false) => Ok(None),
+        }
     }
 
-    /// Returns a passage without the copies that have landed at its edges, where its own first or last letters are deleted.
-    fn trimmed(&self, document: &mut Document, start: Id, end: Id) -> Result<Option<AnchorRange>, Damaged> {
-        let Some(order) = document.order()? else { return Ok(None) };
-        let inside = self.0.iter().filter(|run| (order.place(start)..=order.place(end)).contains(&order.place(run.copy)));
-        let copies: Vec<_> = inside.map(|run| range_of(run.copy, (run.copy.0, run.copy.1 + run.length - 1))).collect();
-        if copies.is_empty() {
-            return Ok(None);
+    /// The move has taken one end and left the other. Unless the parts are side by side again, the passage goes with the greater part.
+    fn parted(&self, document: &mut Document, passage: &Passage, taken: &[(Id, Id)]) -> Result<Option<AnchorRange>, Damaged> {
+        let (first, last) = if passage.has_end { (taken[0].1, passage.end) } else { (passage.start, taken[taken.len() - 1].1) };
+        let rest = length(document, passage.start, passage.end)?;
+        if (rest..=rest + taken.len()).contains(&length(document, first, last)?) {
+            return Ok(Some(range_of(first, last)));
         }
-        let [Some(passage), Some(first), Some(last)] =
-            document.resolve(&[range_of(start, end), range_of(start, start), range_of(end, end)])?[..]
-        else {
-            return Ok(None);
-        };
-        let mut copies: Vec<(u32, u32)> = document.resolve(&copies)?.into_iter().flatten().collect();
-        copies.sort_unstable();
-        let (mut from, mut to) = passage;
-        if first.0 == first.1 {
-            from = copies.iter().fold(from, |from, copy| if copy.0 <= from { from.max(copy.1) } else { from });
-        }
-        if last.0 == last.1 {
-            to = copies.iter().rfold(to, |to, copy| if copy.1 >= to { to.min(copy.0) } else { to });
-        }
-        if (from, to) == passage {
-            Ok(None)
-        } else if from < to {
-            Ok(document.anchor(&[(from, to)])?.pop().flatten())
-        } else {
-            // A deleted letter is an empty range that nothing can land in.
-            let deleted = if first.0 == first.1 { start } else { end };
-            Ok(Some(range_of(deleted, deleted)))
-        }
+        // The part gets a new end, which is most likely the passage's own on the line of the old end.
+        let mut lines = taken.split(|(source, _)| self.line_ends.contains(source)).filter(|line| !line.is_empty());
+        let line = if passage.has_end { lines.next() } else { lines.next_back() };
+        line.filter(|_| taken.len() > rest).map_or(Ok(None), |line| copy_of(document, line))
     }
+}
+
+/// The first and last letters of a passage, and whether the text still shows each.
+struct Passage {
+    start: Id,
+    end: Id,
+    has_start: bool,
+    has_end: bool,
+}
+
+/// Returns the range of some letters' copies, if those are in order and close together.
+fn copy_of(document: &mut Document, taken: &[(Id, Id)]) -> Result<Option<AnchorRange>, Damaged> {
+    let (first, last) = (taken[0].1, taken[taken.len() - 1].1);
+    let is_in_order = document.order()?.is_some_and(|order| order.place(first) <= order.place(last));
+    Ok((is_in_order && length(document, first, last)? <= 2 * taken.len() + SLACK).then(|| range_of(first, last)))
+}
+
+/// Returns a passage without the other text that has landed where its own first or last letters are deleted.
+fn trimmed(document: &mut Document, passage: &Passage, landed: &[&Run]) -> Result<Option<AnchorRange>, Damaged> {
+    let Some(old) = document.resolve(&[range_of(passage.start, passage.end)])?[0] else { return Ok(None) };
+    let copies: Vec<_> = landed.iter().map(|run| range_of(run.copy, last_of(run.copy, run))).collect();
+    let mut copies: Vec<(u32, u32)> = document.resolve(&copies)?.into_iter().flatten().collect();
+    copies.sort_unstable();
+    let from = copies.iter().fold(old.0, |from, copy| if !passage.has_start && copy.0 <= from { from.max(copy.1) } else { from });
+    let to = copies.iter().rfold(old.1, |to, copy| if !passage.has_end && copy.1 >= to { to.min(copy.0) } else { to });
+    Ok(if from < to && (from, to) != old { document.anchor(&[(from, to)])?.pop().flatten() } else { None })
+}
+
+/// Returns how much text is shown from one letter to another, in UTF-16 units.
+fn length(document: &mut Document, first: Id, last: Id) -> Result<usize, Damaged> {
+    Ok(document.resolve(&[range_of(first, last)])?[0].map_or(0, |(from, to)| (to - from) as usize))
+}
+
+/// Returns the last letter of a run's source or copy.
+fn last_of((client, clock): Id, run: &Run) -> Id {
+    (client, clock + run.length - 1)
 }
 
 fn id_of(position: &[u8]) -> Option<Id> {
