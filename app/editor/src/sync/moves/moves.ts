@@ -144,7 +144,8 @@ export class Moves {
     const pieces = chars.doc.transact((tr) => this.#repairer.apply(tr, repairs), this);
     this.isRepairing = false;
     this.announce({ pieces, seen });
-    this.doubts.noteMove({ pieces, seen });
+    // A repair moves nothing on purpose, so it counts as a move that has seen none of the user's edits.
+    this.doubts.noteMove({ pieces, seen: new Map() });
     this.#reportTwins(
       arrival.twins.filter((char) => own.has(char) && !chars.isShown(char)),
       seen,

@@ -41,3 +41,9 @@ for (const [name, seed] of Object.entries(TANGLES)) {
     assert.deepEqual((await restructure(people, seed, { isRough: false })).faults, []);
   });
 }
+
+test("the writer of a word that their own page's repair has taken to another line is told", async () => {
+  const connect = relay(FIRST_TEXT);
+  const people = [2, 3, 4].map((client) => new Replica(client, connect));
+  assert.deepEqual((await restructure(people, 261751414, { isRough: true })).faults, []);
+});
