@@ -200,7 +200,7 @@ class Editor implements EditorHandle {
 
   readonly #onDoubt = (doubt: Doubt): void => {
     const text = (): string => (this.#destroyed ? "" : this.#view.state.doc.toString());
-    const host = { text, goTo: (offset: number) => this.goTo(offset), focus: () => this.focus() };
+    const host = { text, goTo: (offset: number) => this.goTo(offset), focus: () => this.#view.focus() };
     void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt, host));
   };
 

@@ -31,19 +31,19 @@ export interface NoticeHost {
 /** The open notice of each kind, which takes further passages, and the passages that it lists. */
 const notices = new Map<Doubt["did"], { list: HTMLElement; listed: Set<string> }>();
 
-export function showDoubt({ did, own, theirs }: Doubt, host: NoticeHost): void {
-  const { list, listed } = notices.get(did) ?? openNotice(did, host);
+export function showDoubt({ did, own, theirs }: Doubt, handle: NoticeHost): void {
+  const { list, listed } = notices.get(did) ?? openNotice(did, handle);
   if (listed.size === listed.add(JSON.stringify([own, theirs])).size) return;
   const rows: [string, string][] = [[WORDS[did][1], own]];
   // Two moves of one text differ only in their places.
   if (theirs.trim() !== own.trim()) rows.push(["Their version", theirs]);
   for (const [name, text] of rows)
     list.append(createEl("dt", "", name), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)"));
-  if (findOnce(host.text(), theirs) === null) return;
+  if (findOnce(handle.text(), theirs) === null) return;
   const show = button("button compact", "Show", () => {
-    const at = findOnce(host.text(), theirs);
+    const at = findOnce(handle.text(), theirs);
     if (at === null) announce("This passage cannot be found any more.");
-    else host.goTo(at);
+    else handle.goTo(at);
   });
   list.lastElementChild!.append(" ", show);
 }
@@ -55,13 +55,13 @@ function findOnce(text: string, passage: string): number | null {
   return line === undefined ? null : text.indexOf(line);
 }
 
-function openNotice(did: Doubt["did"], host: NoticeHost): { list: HTMLElement; listed: Set<string> } {
+function openNotice(did: Doubt["did"], handle: NoticeHost): { list: HTMLElement; listed: Set<string> } {
   adoptStyles("versions", STYLE);
   const [notice, body, list] = [createEl("div", "notice warning versions"), createEl("div", "", WORDS[did][0]), createEl("dl")];
   const close = button("button compact", "Close", () => {
     notices.delete(did);
     notice.remove();
-    host.focus();
+    handle.focus();
   });
   // A long notice scrolls, also by keys.
   body.tabIndex = 0;
