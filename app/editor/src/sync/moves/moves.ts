@@ -122,9 +122,9 @@ export class Moves {
     if (own.clients.size + own.deletions.entries.length === 0 || move.pieces.some(({ copy }) => own.has(copy) && !arrival.twins.length))
       return;
     this.doubts.noteMove(move);
-    const repairs = this.#repairer.plan(move, arrival);
     // A reloaded page hears earlier reports again, before those of its user's later moves.
-    if (move.pieces.every(({ copy }) => !isNewer(copy, this.doubts.seen))) repairs.stranded = [];
+    const isReplayed = move.pieces.every(({ copy }) => !isNewer(copy, this.doubts.seen));
+    const repairs = this.#repairer.plan(move, arrival, isReplayed);
     const overruled = this.#overruled(arrival);
     if (this.events?.mayWrite() === false) {
       const revived = repairs.unwanted.filter((char) => own.isDeleted(char));

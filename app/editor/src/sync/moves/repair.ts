@@ -38,11 +38,12 @@ export class Repairer {
     private readonly own: OwnText,
   ) {}
 
-  plan(move: Move, arrival: Arrival): Repairs {
+  /** A move that `isReplayed` is from before a reload, and the user's letters have followed it already. */
+  plan(move: Move, arrival: Arrival, isReplayed: boolean): Repairs {
     const { chars, lineage, own } = this;
     const revived = move.pieces.flatMap(({ source }) => source.filter((char) => own.isDeleted(char)).map((char) => lineage.home(char)));
     const twins = arrival.twins.filter((char) => own.has(char) || own.has(lineage.home(char)) || own.isDeleted(char));
-    const goals = this.#goals(move, arrival);
+    const goals = isReplayed ? new Map<Char, Spot>() : this.#goals(move, arrival);
     const isWithinLines =
       goals.size > 0 && !move.pieces.some(({ source }) => source.some((char) => chars.letter(lineage.home(char)) === "\n"));
     const fillers = [...goals.keys()].filter((char) => own.fillers.get(char) === "row" || (own.fillers.has(char) && isWithinLines));
@@ -100,9 +101,9 @@ export class Repairer {
     const { lineage, own } = this;
     const [goals, anchored] = [new Map<Char, Spot>(), new Set<Char>()];
     const unseen = own.since(move.seen).filter((char) => !gone.has(char));
-    const parted = this.#parted(move, unseen);
+    const [parted, heirOf] = [this.#parted(move, unseen), this.#heirs(gone)];
     const beside = (anchor: Spot): Spot | undefined => {
-      const held = gone.has(anchor.char) ? anchor.char : this.#heir(anchor, gone);
+      const held = gone.has(anchor.char) ? anchor.char : heirOf(anchor);
       if (held !== undefined && !goals.has(anchor.char)) return { ...anchor, char: lineage.home(held) };
       return goals.get(anchor.char) ?? strays.get(anchor.char) ?? parted.get(anchor.char);
     };
@@ -128,14 +129,23 @@ export class Repairer {
     return goals;
   }
 
-  /** Returns the moved character that takes the place of a deleted anchor: the next one on its line. */
-  #heir({ char, side }: Spot, gone: ReadonlySet<Char>): Char | undefined {
-    if (this.chars.isShown(char) || this.lineage.copyOf(char) !== undefined) return undefined;
-    for (const [next, item] of this.chars.beyond({ char, side: side > 0 ? -1 : 1 })) {
-      if (gone.has(next)) return /[\n|]/.test(this.chars.letter(this.lineage.home(next))) ? undefined : next;
-      if (!item.deleted || this.lineage.copyOf(next) !== undefined) break;
-    }
-    return undefined;
+  /** Returns a function that finds the moved character that takes the place of a deleted anchor: the next one on its line. */
+  #heirs(gone: ReadonlySet<Char>): (anchor: Spot) => Char | undefined {
+    const { chars, lineage } = this;
+    // Each letter of a deleted passage is an anchor, so a walk ends where an earlier walk has passed.
+    const knownTo = memo((_side: number) => new Map<Char, Char | undefined>());
+    return ({ char, side }) => {
+      if (chars.isShown(char) || lineage.copyOf(char) !== undefined) return undefined;
+      const [known, passed] = [knownTo(side), [char]];
+      let heir: Char | undefined;
+      for (const [next, item] of chars.beyond({ char, side: side > 0 ? -1 : 1 })) {
+        heir = gone.has(next) && !/[\n|]/.test(chars.letter(lineage.home(next))) ? next : known.get(next);
+        if (gone.has(next) || known.has(next) || !item.deleted || lineage.copyOf(next) !== undefined) break;
+        passed.push(next);
+      }
+      for (const each of passed) known.set(each, heir);
+      return heir;
+    };
   }
 
   /** The user's own move may have carried words beside a moved character that the colleague had not seen. Those belong to its line. */

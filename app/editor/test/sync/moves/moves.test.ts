@@ -341,3 +341,42 @@ test("a word that was deleted in a second copy and brought back stays through th
   await expectText(people, LINES);
   assert.deepEqual(cy.doubts, []);
 });
+
+/** Counts the characters that a page looks at beside others while `work` runs. */
+async function stepsOf({ moves: { chars } }: Replica, work: () => Promise<void>): Promise<number> {
+  const beyond = chars.beyond.bind(chars);
+  let steps = 0;
+  chars.beyond = function* (...args) {
+    for (const found of beyond(...args)) {
+      steps += 1;
+      yield found;
+    }
+  };
+  await work();
+  return steps;
+}
+
+const ERASED = "x".repeat(500);
+
+test("a move that crosses much deleted text costs a few steps for each letter", async () => {
+  const people = await team(LINES);
+  const [ann, bo] = people;
+  erase(after(bo, "eight ").type(ERASED), ERASED);
+  drag(ann, "one two three\n", LINES.indexOf("seven"));
+  const steps = await stepsOf(bo, () => expectText(people, "four five six\none two three\nseven eight nine\n"));
+  assert.ok(steps < 10 * ERASED.length, `${steps} steps`);
+});
+
+test("a reloaded page does not go through its user's later text for each earlier move", async () => {
+  const people = await team(LINES);
+  const [ann, bo] = people;
+  for (let round = 0; round < 20; round++) {
+    erase(ann, "two ").undo.undo();
+    await settle(...people);
+  }
+  erase(after(bo, "eight ").type(ERASED), ERASED);
+  await settle(...people);
+  await bo.reload();
+  const steps = await stepsOf(bo, () => expectText(people, LINES));
+  assert.ok(steps < 10 * ERASED.length, `${steps} steps`);
+});
