@@ -48,22 +48,24 @@ impl Service {
         let previous = db::versions::find_by_number(&self.db, design, number - 1).await?;
         let (previous_text, previous_pictures) = previous.map(|version| (version.text, version.pictures.0)).unwrap_or_default();
         let theirs = pictures::changed(&previous_pictures, &accepted.pictures);
-        let replaced = [self.own_pictures(proposal, &theirs).await?, theirs];
+        let replaced = [self.own_pictures(proposal, &theirs, [&previous_text, &accepted.text]).await?, theirs];
         let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text, replaced });
         let edit = ServerEdit { account: None, cause: Some(format!("version {number}")), change };
         self.rooms.edit_with(proposal, edit, Some(Arc::new(Arrived { service: self.clone(), proposal, version: number }))).await?;
         Ok(())
     }
 
-    /// Returns the pictures that a proposal has replaced. It first forgets those that would hide a picture of `theirs` for no reason:
-    /// the ones that have been accepted meanwhile, and the ones that its text no longer has.
-    async fn own_pictures(&self, proposal: ProposalId, theirs: &PictureMap) -> Result<PictureMap> {
+    /// Returns the pictures that a proposal has replaced. It first forgets those that would show for no reason: the ones that have been
+    /// accepted meanwhile, and the ones that its text no longer has, if the version replaces the picture or adds the path.
+    async fn own_pictures(&self, proposal: ProposalId, theirs: &PictureMap, [previous, accepted]: [&str; 2]) -> Result<PictureMap> {
         let own = db::pictures::find_in_proposal(&self.db, proposal).await?;
         if own.is_empty() {
             return Ok(own);
         }
         let shown = pictures::shown_in(&self.rooms.read(proposal).await?.text, &own).await?;
-        let unused: Vec<String> = own.into_keys().filter(|path| theirs.contains_key(path) && !shown.contains_key(path)).collect();
+        let added = pictures::changed(&pictures::shown_in(previous, &own).await?, &pictures::shown_in(accepted, &own).await?);
+        let arrives = |path: &String| theirs.contains_key(path) || added.contains_key(path);
+        let unused: Vec<String> = own.into_keys().filter(|path| arrives(path) && !shown.contains_key(path)).collect();
         let mut change = self.change_without_role().await?;
         db::pictures::unset_in_proposal(&mut change.tx, proposal, &unused).await?;
         db::pictures::set_in_proposal(&mut change.tx, proposal, &PictureMap::new()).await?;

@@ -91,3 +91,16 @@ async fn a_replacement_conflicts_with_a_removal_on_either_side(db: PgPool) {
     merge(&world, propose(&world, &world.cy, design, &without).await).await;
     assert_eq!((world.text(replacing).await.as_str(), conflicts(&world, replacing).await[0].kind), (DRAWN, ConflictKind::Deletion));
 }
+
+#[testkit::test]
+async fn a_removed_picture_stays_away_when_a_version_brings_its_path(db: PgPool) {
+    let world = World::new(db).await;
+    let [mine] = upload(&world).await;
+    let without = DRAWN.replace("![a](img/a.svg)\n\n", "");
+    let design = accept(&world, &without).await;
+    let removing = propose_picture(&world, design, &mine).await;
+    world.write(&world.ada, removing, &without).await;
+    merge(&world, propose(&world, &world.cy, design, DRAWN).await).await;
+    let pictures = world.service.call(&world.vi, ListPictures { proposal: removing }).await.unwrap().pictures;
+    assert_eq!((world.text(removing).await.as_str(), pictures.get(PATH)), (DRAWN, None));
+}
