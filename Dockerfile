@@ -1,5 +1,5 @@
 # Builds Quorum from source as `make run` does, for compose.yaml and the dev container. The image for servers is deploy/Containerfile.
-ARG RUST_IMAGE=docker.io/library/rust:1.95.0-slim-trixie
+ARG RUST_IMAGE=docker.io/library/rust:1.100.1-slim-trixie
 ARG NODE_IMAGE=docker.io/library/node:26-trixie-slim
 
 FROM ${NODE_IMAGE} AS node

@@ -43,15 +43,12 @@ can_install() { can_use_apt && { apt_offers "$1" || { as_root apt-get update -qq
 
 has_rust_source() { [ -d "$(rustc --print sysroot)/lib/rustlib/src/rust/library/std" ]; }
 
-# The wasm build compiles the standard library. Where rustup cannot fetch its source, Debian's compiler brings its own.
+# The wasm build compiles the standard library.
 install_rust_source() {
-    if has_rust_source || [ -e target/.debian-wasm ]; then return; fi
+    if has_rust_source; then return; fi
     say "adding the source of Rust's standard library"
-    if has rustup && rustup --quiet component add rust-src && has_rust_source; then return; fi
-    can_install rustc-web || fail "The source of Rust's standard library is missing. With the Rust of https://rustup.rs, run: rustup component add rust-src"
-    say "using Debian's compiler for the wasm build"
-    packages rustc-web cargo-web rust-web-src rust-web-llvm lld-22
-    mkdir -p target && touch target/.debian-wasm
+    has rustup && rustup --quiet component add rust-src && has_rust_source ||
+        fail "The source of Rust's standard library is missing. With the Rust of https://rustup.rs, run: rustup component add rust-src"
 }
 
 has_installed_browser() { node -e 'import("./make/machine/chromium.mjs").then((it) => process.exit(it.findChromium() ? 0 : 1))'; }

@@ -55,8 +55,6 @@ case ${1:-} in
         python3 -c 'import ensurepip' 2>/dev/null || packages python3-venv
         [ -e target/schemathesis/bin/schemathesis ] || { python3 -m venv target/schemathesis && target/schemathesis/bin/pip install --quiet schemathesis==4.32.5; }
         [ -e target/conformance/node_modules ] || npm install --silent --prefix target/conformance @modelcontextprotocol/conformance@0.2.0-alpha.12
-        # The suite needs a newer Node.js than everything else.
-        [ -e target/node22/bin/node ] || programs target/node22 nodejs=22
         ;;
     *) fail "tools.sh knows no task named '${1:-}'." ;;
 esac

@@ -2,6 +2,9 @@
 
 use std::{env, fs, io};
 
+// Cargo.toml lists this crate only for its features.
+use cc as _;
+
 fn main() -> io::Result<()> {
     println!("cargo:rerun-if-changed=build.rs");
     // `.cargo/config.toml` sets this. `cargo install --git` ignores that file, and builds in a checkout that has no assets.

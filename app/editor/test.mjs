@@ -20,7 +20,7 @@ try {
     splitting: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     packages: "external",
     inject: [join(here, "test/support/dom-parser.ts")],
     loader: { ".md": "text" },
@@ -31,7 +31,7 @@ try {
   const compiled = entryPoints.map((entry) => join(out, `${entry.out}.mjs`));
   // Files that were selected by name have no time limit, because they may be long runs.
   const limit = process.argv[2] ? [] : ["--test-timeout=120000"];
-  // make/tests/summary.sh counts from TAP, which Node.js 23 stopped writing to files by default.
+  // make/tests/summary.sh counts from TAP.
   const reporter = `--test-reporter=${process.stdout.isTTY ? "spec" : "tap"}`;
   const { status } = spawnSync(process.execPath, ["--enable-source-maps", "--test", reporter, ...limit, ...compiled], { stdio: "inherit" });
   process.exitCode = status ?? 1;

@@ -98,7 +98,7 @@ impl Api {
         if let Some(key) = key {
             request = request.header("Idempotency-Key", key);
         }
-        let request = request.body(body.map(|(_, bytes)| bytes).unwrap_or_default());
+        let request = request.body(body.map_or_default(|(_, bytes)| bytes));
         let request = request.map_err(|_| Error::usage("The token contains invalid characters. Copy it again."))?;
         let failed = |reason: String| Error::new("unreachable", format!("The request to {} failed: {reason}.", self.server));
         let (head, body) = self.transport.send(request).await.map_err(failed)?.into_parts();

@@ -23,7 +23,7 @@ pub fn notice_within(text: &str, lines: RangeInclusive<usize>) -> Option<String>
     runs.retain(|run| lines.contains(&run.line));
     let row = |InvisibleRun { line, characters, .. }: &InvisibleRun| {
         let quoted = |text: String| format!(", which spell {}", Value::from(text.chars().take(MAX_DECODED_CHARS).collect::<String>()));
-        format!("- Line {line}: {}{}", describe(characters), decode(characters).map(quoted).unwrap_or_default())
+        format!("- Line {line}: {}{}", describe(characters), decode(characters).map_or_default(quoted))
     };
     let more = (runs.len() > MAX_LISTED).then(|| format!("- And {} more", runs.len() - MAX_LISTED));
     let rows: Vec<String> = runs.iter().take(MAX_LISTED).map(row).chain(more).collect();

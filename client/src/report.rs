@@ -24,7 +24,7 @@ pub fn proposal(proposal: &Proposal) -> String {
         (None, Some(newest)) => format!(", revision {}{}", newest.number, if proposal.edited { ", edited since" } else { "" }),
         (None, None) => String::new(),
     };
-    let reason = proposal.close_reason.as_deref().map(|reason| format!("\n{}", quote(reason))).unwrap_or_default();
+    let reason = proposal.close_reason.as_deref().map_or_default(|reason| format!("\n{}", quote(reason)));
     if proposal.paused {
         return format!("D-{design}/P-{number} “{title}”: paused{detail}. Its design was ended, so it cannot be merged.\n{url}");
     }
@@ -46,7 +46,7 @@ fn review(by: &Person, verdict: &str, revision: i32, summary: &str) -> String {
 pub fn thread(label: &str, place: Option<&str>, thread: &Thread) -> String {
     let place = place.unwrap_or(if thread.detached { "its passage is gone" } else { "on the whole proposal" });
     let state = if thread.your_turn { "your turn" } else { &thread.state };
-    let section = thread.section.as_ref().map(|section| format!(", in “{section}”")).unwrap_or_default();
+    let section = thread.section.as_ref().map_or_default(|section| format!(", in “{section}”"));
     let mut lines = vec![format!("## {label} · {} · {place}{section} · {state}", thread.kind)];
     let passage = thread.passage.as_deref().unwrap_or(&thread.quote);
     lines.extend((!passage.is_empty() && thread.suggestion.is_none()).then(|| said("Passage", passage)));
@@ -89,13 +89,13 @@ fn suggestion(Suggestion { by, state, edition, applies, edits }: &Suggestion) ->
 }
 
 fn comment(Comment { by, body, outcome, .. }: &Comment) -> String {
-    let outcome = outcome.as_deref().map(|outcome| format!(" ({})", words(outcome).replace("wont", "won’t"))).unwrap_or_default();
+    let outcome = outcome.as_deref().map_or_default(|outcome| format!(" ({})", words(outcome).replace("wont", "won’t")));
     said(&format!("{}{outcome}", person(by)), &strip_mentions(body))
 }
 
 pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, linked, .. }: &Conflict) -> String {
-    let picture = picture.as_ref().map(|path| format!(": both replaced the picture {path}")).unwrap_or_default();
-    let linked = model::conflict::describe_linked(linked.len()).map(|note| format!("{note}\n\n")).unwrap_or_default();
+    let picture = picture.as_ref().map_or_default(|path| format!(": both replaced the picture {path}"));
+    let linked = model::conflict::describe_linked(linked.len()).map_or_default(|note| format!("{note}\n\n"));
     format!(
         "## Conflict {label} with version {version}{picture}\n\n{linked}{}",
         versions(("Mine", mine.as_deref().unwrap_or_default()), ("Theirs", theirs))

@@ -37,7 +37,7 @@ test('the server conforms to the protocol', async ({ team, quorum }) => {
   for (const [version, scenarios] of Object.entries(SCENARIOS)) {
     for (const scenario of scenarios) {
       const folder = test.info().outputPath(`${scenario}-${version}`)
-      await run('node22/bin/node', [...suite, '--url', url, '--scenario', scenario, '--spec-version', version, '--output-dir', folder])
+      await run(process.execPath, [...suite, '--url', url, '--scenario', scenario, '--spec-version', version, '--output-dir', folder])
       const checks: { status: string; errorMessage?: string }[] = JSON.parse(
         readFileSync(`${folder}/${readdirSync(folder)[0]}/checks.json`, 'utf8'),
       )

@@ -1,7 +1,6 @@
 # Finds what this machine lacks, and installs nothing. make/needs.sh includes this file.
 
-# The first version with `parentPath` in directory entries.
-OLDEST_NODE=20.12
+OLDEST_NODE=26
 OLDEST_RUST=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
 # What the first `make run` and `make test` take together.
 MEMORY_GB=6 DISK_GB=11
@@ -59,10 +58,9 @@ check_wasm_linker() {
 }
 
 check_node() {
-    # Debian 12 and Ubuntu 24.04 package version 18.
-    local remedy='nvm install --lts    # https://nodejs.org/en/download shows how to get nvm'
+    # Linux distributions package older versions.
+    local remedy="nvm install $OLDEST_NODE    # https://nodejs.org/en/download shows how to get nvm"
     [ "$system" != macos ] || remedy='brew install node'
-    [ "$system" != dnf ] || remedy='sudo dnf install nodejs npm'
     check_version Node.js "$(version_of node)" "$OLDEST_NODE" "$remedy"
     ! has node || has npm || missing npm npm npm "$remedy"
 }

@@ -19,7 +19,7 @@ if [ "$(cat "$clone/.git/HEAD" 2>/dev/null)" = "$(git rev-parse HEAD)" ] && [ -d
     # The binary is built again, because it holds the path of its pages.
     build --volume "$clone/target:/compiled:ro" --file - make/newcomers <<'END'
 FROM localhost/rust
-RUN --mount=type=cache,id=quorum-target,target=/cache cp -a /compiled/. /cache && rm /cache/debug/.fingerprint/server-*/bin-quorum
+RUN --mount=type=cache,id=quorum-target,target=/cache cp -a /compiled/. /cache && rm /cache/debug/build/server/*/fingerprint/bin-quorum
 END
 fi
 options=(--layers --build-arg RUST_IMAGE=localhost/rust --build-arg NODE_IMAGE=localhost/node)

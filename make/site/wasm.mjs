@@ -1,5 +1,5 @@
 // Compiles, splits, binds, optimises and hashes the wasm modules.
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { digest, files, run } from '../lib.mjs'
@@ -34,7 +34,7 @@ export const compileArchitecture = (mode, strict) => compileCrate(mode, strict, 
 export const compileAnalysis = () => compileCrate('release', false, ['-p', 'architecture-browser', '--example', 'analyse'])
 
 /**
- * Compiles a crate and the standard library to wasm, using rustup's library source or else Debian's compiler.
+ * Compiles a crate and the standard library to wasm.
  *
  * RUSTC_BOOTSTRAP enables the unstable flags. `strict` fails on warnings, also on those of an earlier build.
  */
@@ -42,10 +42,8 @@ function compileCrate (mode, strict, crate, flags = []) {
   const [profile, ...settings] = MODES[mode]
   const args = ['rustc', ...crate, '--crate-type', 'cdylib', '--target', 'wasm32-unknown-unknown',
     '--profile', profile, '--target-dir', 'target/wasm', '-Zbuild-std=std,panic_abort', '-Zbuild-std-features=optimize_for_size',
-    ...settings.flatMap((setting) => ['--config', setting]), ...(strict ? ['-Zwarnings', '--config', 'build.warnings="deny"'] : []), '--', ...flags]
-  const sysroot = spawnSync('rustc', ['--print', 'sysroot'], { encoding: 'utf8' }).stdout.trim()
-  if (fs.existsSync(`${sysroot}/lib/rustlib/src/rust/library/std`)) run('cargo', args, { RUSTC_BOOTSTRAP: '1' })
-  else run('/usr/bin/cargo', args, { RUSTC_BOOTSTRAP: '1', RUSTC: '/usr/bin/rustc', RUSTDOC: '/usr/bin/rustdoc', RUSTUP_TOOLCHAIN: '' })
+    ...settings.flatMap((setting) => ['--config', setting]), ...(strict ? ['--config', 'build.warnings="deny"'] : []), '--', ...flags]
+  run('cargo', args, { RUSTC_BOOTSTRAP: '1' })
   const made = crate.includes('--example') ? `examples/${crate.at(-1)}` : crate[1].replace('-', '_')
   return `target/wasm/wasm32-unknown-unknown/${profile}/${made}.wasm`
 }

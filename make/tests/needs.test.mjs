@@ -13,17 +13,17 @@ const TOOLS = { rustc: 'echo rustc 1.100.0', cargo: '', cc: '', git: '', npm: 'm
 
 test('everything that is missing or too old is named at once, with the command of this system', (context) => {
   const systems = [
-    [{ ...LINUX, 'apt-get': '' }, 'nvm install --lts', 'sudo apt-get install gcc libc6-dev', 'sudo apt-get install postgresql'],
+    [{ ...LINUX, 'apt-get': '' }, 'nvm install 26', 'sudo apt-get install gcc libc6-dev', 'sudo apt-get install postgresql'],
     [{ ...LINUX, 'apt-get': '', 'apt-cache': 'echo Version: 14+238' }, 'offers only version 14', 'apt.postgresql.org.sh'],
     [{ ...LINUX, ls: 'echo drwxrwxrwx' }, 'with your package manager', 'keeps no file permissions'],
-    [{ ...LINUX, dnf: '' }, 'sudo dnf install nodejs', 'sudo dnf install gcc', 'sudo dnf install postgresql-server'],
+    [{ ...LINUX, dnf: '' }, 'nvm install 26', 'sudo dnf install gcc', 'sudo dnf install postgresql-server'],
     [MAC, 'brew install node', 'xcode-select --install', 'brew install postgresql@18'],
   ]
   for (const [system, ...commands] of systems) {
-    const { run, bin } = machine(context, { ...system, node: 'echo v18.19.0', rustc: 'echo rustc 1.63.0' })
+    const { run, bin } = machine(context, { ...system, node: 'echo v24.9.0', rustc: 'echo rustc 1.99.0' })
     const { status, stderr } = run('make test', { POSTGRES_BIN: bin, CHROMIUM: '/no/chrome' })
     assert.notEqual(status, 0)
-    const causes = ['Node.js 18.19 is too old', 'Rust 1.63 is too old', 'npm is missing', 'git is missing', "CHROMIUM names '/no/chrome'"]
+    const causes = ['Node.js 24.9 is too old', 'Rust 1.99 is too old', 'npm is missing', 'git is missing', "CHROMIUM names '/no/chrome'"]
     for (const words of [...causes, ...commands]) assert.ok(stderr.includes(words), `${words} in ${stderr}`)
     assert.doesNotMatch(stderr, /nats|pgbouncer|building the tests|not found/)
   }

@@ -7,7 +7,7 @@ use std::process::Command;
 use fuzz_checks::{architecture, archive, diagrams, frames, markdown, merge, observed, presence, sequence, sockets, updates};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 /// Writes the seed inputs. Each test has a folder of its own, because tests run at the same time.
 fn write_seeds(target: &str) -> PathBuf {

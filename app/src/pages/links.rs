@@ -81,7 +81,7 @@ pub fn import(team: &str) -> String {
 
 /// The download of a team's designs, or of one, with their pictures and decisions.
 pub fn export_zip(team: &str, design: Option<i32>) -> String {
-    format!("/teams/{team}/export.zip{}", design.map(|number| format!("?design={number}")).unwrap_or_default())
+    format!("/teams/{team}/export.zip{}", design.map_or_default(|number| format!("?design={number}")))
 }
 
 pub fn people(team: &str) -> String {

@@ -26,7 +26,7 @@ pub fn present(reply: Result<Reply>, paging: Option<&Paging>) -> CallToolResult 
 fn blocks(reply: Reply, paging: Option<&Paging>) -> Result<(String, Option<String>)> {
     let (lead, text, is_document) = match reply {
         Reply::Report(text) => (String::new(), text, false),
-        Reply::Document { lead, text } => (lead.map(|lead| format!("{}\n\n", spell_out(&lead))).unwrap_or_default(), text, true),
+        Reply::Document { lead, text } => (lead.map_or_default(|lead| format!("{}\n\n", spell_out(&lead))), text, true),
     };
     let Some(paging) = paging else { return Ok((shorten(&text), invisible::notice(&text))) };
     let all = format!("{lead}{text}");

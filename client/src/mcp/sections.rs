@@ -15,8 +15,7 @@ pub fn outline(text: &str) -> String {
     let rows: Vec<String> = sections.iter().enumerate().filter_map(row).collect();
     let opening = sections.first().map(|first| first.text).filter(|opening| !opening.trim().is_empty());
     let opening = opening
-        .map(|opening| format!("Before the first heading: {}. To read that part, ask for the section *.\n", size(opening)))
-        .unwrap_or_default();
+        .map_or_default(|opening| format!("Before the first heading: {}. To read that part, ask for the section *.\n", size(opening)));
     if rows.is_empty() { "It has no headings.".into() } else { opening + &rows.join("\n") }
 }
 
@@ -35,7 +34,7 @@ pub fn size(text: &str) -> String {
 pub fn find(text: &str, heading: &str) -> Result<String> {
     let bare = heading.trim_start_matches(['\u{feff}', ' ', '#']);
     // A heading that was copied from the source is read as the text's own headings are.
-    let shown = render::sections(&format!("# {bare}")).into_iter().nth(1).map(|section| section.heading).unwrap_or_default();
+    let shown = render::sections(&format!("# {bare}")).into_iter().nth(1).map_or_default(|section| section.heading);
     let wanted = [heading, bare, &shown, &render::strip_markup(heading)].map(|words| format!(" > {}", fold(words)));
     let sections = render::sections(text.trim_start_matches('\u{feff}'));
     let found = wanted.iter().map(|wanted| collect(&sections, wanted)).find(|found| !found.is_empty());

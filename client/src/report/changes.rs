@@ -55,7 +55,7 @@ fn describe(diff: &str, text: &str) -> Vec<String> {
         // Removed lines stood before this line, which may begin the next section.
         let within = if rows.iter().any(|row| row.0 == '+') { line } else { line.saturating_sub(1) };
         let heading = headings.range(..=within).next_back().map(|(_, heading)| heading).filter(|heading| !heading.is_empty());
-        let heading = heading.map(|heading| format!(", in “{heading}”")).unwrap_or_default();
+        let heading = heading.map_or_default(|heading| format!(", in “{heading}”"));
         changes.push(format!("## Line {line}{heading}\n{}", quote(&shorten(&rows).join("\n"))));
     }
     let pictures = diff.lines().filter_map(|line| line.strip_prefix("Binary files ")?.strip_suffix(" differ"));

@@ -48,7 +48,7 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
     // A refusal has said all that there is to say about its proposal.
     let proposal = proposal.as_ref().filter(|one| refusal.as_ref().is_none_or(|refusal| refusal.proposal != one.number)).map(|one| {
         let why = proposals.iter().find(|listed| listed.number == one.number && !listed.why.trim().is_empty());
-        let why = why.map(|listed| format!("\n{}", detail.said("The reason for it", &listed.why))).unwrap_or_default();
+        let why = why.map_or_default(|listed| format!("\n{}", detail.said("The reason for it", &listed.why)));
         format!("**The proposal**\n\n{}{why}", super::proposal(one))
     });
     let parts = [
@@ -94,7 +94,7 @@ pub fn text_below(overview: &Overview, part: Option<TextName>, revision: Option<
 fn state(overview: &Overview, detail: Detail) -> String {
     let Standing { title, state_reason, successor, moved_to, archived, today, .. } = &*overview.standing;
     let end = today.as_ref().and_then(|today| today.end.as_ref());
-    let successor = end.map_or(*successor, |end| end.successor).map(|number| format!(" by D-{number}")).unwrap_or_default();
+    let successor = end.map_or(*successor, |end| end.successor).map_or_default(|number| format!(" by D-{number}"));
     let place = match moved_to {
         Some(there) => format!(", and has moved to {there}"),
         None if *archived => ", and archived".into(),
@@ -137,7 +137,7 @@ fn refused(Refusal { closed_as, reason, by, imported, at, .. }: &Refusal, detail
 fn risk(Risk { words, by, at, retired }: &Risk, detail: Detail) -> String {
     let by = if by.is_empty() { String::new() } else { format!(", raised by {by}") };
     let end = |Retirement { by, reason, at }: &Retirement| format!("\n\n{}", said(&format!("{by} retired it on {}", day(at)), reason));
-    detail.said(&format!("Accepted on {}{by}", day(at)), words) + &retired.as_ref().map(end).unwrap_or_default()
+    detail.said(&format!("Accepted on {}{by}", day(at)), words) + &retired.as_ref().map_or_default(end)
 }
 
 fn follow_up(FollowUp { words, person, due, overdue, done }: &FollowUp, detail: Detail) -> String {

@@ -63,7 +63,7 @@ fn decided(decision: &str) -> Option<String> {
 /// Words that only a later proposal has must not pass for accepted ones.
 fn proposal_in(link: &str) -> String {
     let number = link.split(['?', '#']).next().and_then(|path| path.split_once("/proposals/")?.1.split('/').next());
-    number.filter(|number| *number != "1").map(|number| format!(" in P-{number}")).unwrap_or_default()
+    number.filter(|number| *number != "1").map_or_default(|number| format!(" in P-{number}"))
 }
 
 /// A snippet is escaped HTML with `<mark>`.

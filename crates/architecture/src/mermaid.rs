@@ -38,7 +38,7 @@ fn shape(model: &Model, component: usize) -> String {
 fn arrows(dependency: &Dependency) -> impl Iterator<Item = String> {
     let Dependency { from, to, mode, protocol, .. } = dependency;
     let arrow = if *mode == DependencyMode::Call { "-->" } else { "-.->" };
-    let label = protocol.as_ref().map(|protocol| format!("|\"{}\"|", escaped(protocol))).unwrap_or_default();
+    let label = protocol.as_ref().map_or_default(|protocol| format!("|\"{}\"|", escaped(protocol)));
     to.iter().map(move |to| format!("    c{from} {arrow}{label} c{to}"))
 }
 

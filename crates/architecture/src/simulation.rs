@@ -96,7 +96,7 @@ fn describe_cause(graph: &DependencyGraph, flow: usize, least: Role, off: &[Elem
         }
         _ => agree(lost.len(), "is off", "are off"),
     };
-    let way = causes.way(&graph.faults, model.flows[flow].steps[0]).map(|way| format!(": {way}")).unwrap_or_default();
+    let way = causes.way(&graph.faults, model.flows[flow].steps[0]).map_or_default(|way| format!(": {way}"));
     format!("{} {state}{way}.", list_components(model, &lost))
 }
 

@@ -112,7 +112,7 @@ impl<'a> Usage<'a> {
         let model = graph.model;
         let (mut walkers, mut visitors) = (vec![Vec::new(); model.dependencies.len()], vec![Vec::new(); model.components.len()]);
         for (number, flow) in model.flows.iter().enumerate() {
-            let add = |flows: &mut Vec<usize>| flows.extend(Some(number).filter(|_| flows.last() != Some(&number)));
+            let add = |flows: &mut Vec<usize>| flows.extend((flows.last() != Some(&number)).then_some(number));
             for hop in &flow.hops {
                 replaced_by(graph, hop.dependency).chain([hop.dependency]).for_each(|line| add(&mut walkers[line]));
             }

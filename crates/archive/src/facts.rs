@@ -96,8 +96,8 @@ fn from_fields(fields: &Fields) -> Facts {
         name: name.flatten().or(own_name),
         notices: in_titles.chain(fields.notices.iter().map(|(words, _)| quote(words))).take(MAX_CLUES).collect(),
         date: date.and_then(dates::find),
-        possible_dates: date.map(dates::readings).unwrap_or_default(),
-        authors: fields.get(&AUTHORS).map(authors::parse).unwrap_or_default(),
+        possible_dates: date.map_or_default(dates::readings),
+        authors: fields.get(&AUTHORS).map_or_default(authors::parse),
         titles,
         ..from_statuses(fields)
     }

@@ -49,7 +49,7 @@ impl HttpConnector for StoreConnector {
     fn connect(&self, _: &ClientOptions) -> object_store::Result<HttpClient> {
         let store_error = |error| object_store::Error::Generic { store: "S3", source: Box::new(error) };
         // Use the system's roots, because self-hosted stores often have private certificates.
-        let tls = HttpsConnectorBuilder::new().with_native_roots().map_err(store_error)?;
+        let tls = HttpsConnectorBuilder::new().with_provider_and_native_roots(platform::tls::provider()).map_err(store_error)?;
         let mut tcp = Tcp::new();
         tcp.enforce_http(false);
         tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));

@@ -16,7 +16,9 @@ const UNITS: [(&str, f64); 8] =
 
 /// Returns `None` if the file's first element is not `svg`.
 pub fn read(file: &[u8]) -> Option<Result<EncodedPicture, PictureError>> {
-    let mut reader = Reader::from_reader(file);
+    // The reader refuses any encoding but UTF-8, and Illustrator saves in Latin-1.
+    let source = String::from_utf8_lossy(file);
+    let mut reader = Reader::from_str(&source);
     let (root, is_open) = loop {
         match reader.read_event().ok()? {
             Event::Start(root) => break (root, true),
@@ -26,7 +28,7 @@ pub fn read(file: &[u8]) -> Option<Result<EncodedPicture, PictureError>> {
             _ => {}
         }
     };
-    if root.local_name().as_ref() != b"svg" {
+    if root.local_name().as_ref() != "svg" {
         return None;
     }
     // A browser shows nothing of a drawing that is cut off or has no namespace.
@@ -42,7 +44,7 @@ pub fn read(file: &[u8]) -> Option<Result<EncodedPicture, PictureError>> {
 }
 
 fn size(root: &BytesStart<'_>) -> (f64, f64) {
-    let attribute = |name: &str| Some(String::from_utf8_lossy(&root.try_get_attribute(name).ok()??.value).into_owned());
+    let attribute = |name: &str| Some(root.try_get_attribute(name).ok()??.value);
     let view = attribute("viewBox").and_then(|view| {
         let mut sides = view.split([' ', ',', '\n', '\t']).filter(|number| !number.is_empty()).skip(2).map(length);
         sides.next()?.zip(sides.next()?)

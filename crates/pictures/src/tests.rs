@@ -203,6 +203,14 @@ fn an_svg_stays_as_it_is_and_gets_its_size() {
 }
 
 #[test]
+fn an_svg_in_latin_1_is_read_like_one_in_utf_8() {
+    let file =
+        b"<?xml version='1.0' encoding='iso-8859-1'?><!-- \xa9 --><svg xmlns='http://www.w3.org/2000/svg'><text>Z\xfcrich</text></svg>";
+    assert_eq!(reencode(file).unwrap().bytes, file);
+    assert_eq!(crate::variation(file), None);
+}
+
+#[test]
 fn a_png_keeps_its_drawings_source_and_no_other_words() {
     for (keyword, is_kept) in [("mxfile", true), ("application/vnd.excalidraw+json", true), ("Author", false)] {
         let (mut png, named) = (file(ImageFormat::Png), format!("tEXt{keyword}\0the source").into_bytes());

@@ -15,9 +15,9 @@ use quick_xml::events::{BytesStart, Event};
 const MAX_DEPTH: usize = 3;
 
 /// SMIL's elements, and HTML's for moving text.
-const ANIMATIONS: [&[u8]; 7] = [b"animate", b"animateColor", b"animateMotion", b"animateTransform", b"set", b"discard", b"marquee"];
+const ANIMATIONS: [&str; 7] = ["animate", "animateColor", "animateMotion", "animateTransform", "set", "discard", "marquee"];
 /// The attributes whose value is CSS that can have a colour.
-const STYLES: [&[u8]; 7] = [b"style", b"fill", b"stroke", b"color", b"stop-color", b"flood-color", b"lighting-color"];
+const STYLES: [&str; 7] = ["style", "fill", "stroke", "color", "stop-color", "flood-color", "lighting-color"];
 const TIMED_CSS: [&str; 4] = ["keyframes", "transition:", "transition-", "@starting-style"];
 const CONDITIONAL_CSS: [&str; 4] = ["@media", "@supports", "@container", "light-dark("];
 /// Mermaid puts these into every drawing. They only move the dashes of a line.
@@ -47,7 +47,7 @@ fn picture(file: &[u8], depth: usize) -> Search {
         Ok(ImageFormat::Png) => PngDecoder::new(Cursor::new(file)).and_then(|png| png.is_apng()).unwrap_or(false),
         Ok(ImageFormat::WebP) => WebPDecoder::new(Cursor::new(file)).is_ok_and(|webp| webp.has_animation()),
         Ok(ImageFormat::Jpeg) => false,
-        _ if depth < MAX_DEPTH && !file.contains(&0) => return svg(file, depth),
+        _ if depth < MAX_DEPTH && !file.contains(&0) => return svg(&String::from_utf8_lossy(file), depth),
         _ => return Err(Variation::Unknown),
     };
     found(is_animated, Variation::Time)
@@ -59,14 +59,14 @@ fn has_frames(file: &[u8]) -> bool {
     options.read_info(file).is_ok_and(|mut decoder| (0..2).all(|_| matches!(decoder.read_next_frame(), Ok(Some(_)))))
 }
 
-fn svg(file: &[u8], depth: usize) -> Search {
-    let mut reader = Reader::from_reader(file);
+fn svg(source: &str, depth: usize) -> Search {
+    let mut reader = Reader::from_str(source);
     // For each open element, its text if it is a style sheet.
     let mut open: Vec<Option<String>> = Vec::new();
     loop {
         let text = match reader.read_event().map_err(|_| Variation::Unknown)? {
-            Event::Text(text) => String::from_utf8_lossy(&text).into_owned(),
-            Event::CData(text) => String::from_utf8_lossy(&text).into_owned(),
+            Event::Text(text) => String::from(&*text),
+            Event::CData(text) => String::from(&*text),
             Event::GeneralRef(name) => name.resolve_char_ref().ok().flatten().unwrap_or('&').to_string(),
             Event::Eof => return Ok(()),
             other => {
@@ -83,16 +83,15 @@ fn svg(file: &[u8], depth: usize) -> Search {
 fn markup(event: &Event<'_>, open: &mut Vec<Option<String>>, depth: usize) -> Search {
     match event {
         Event::Start(tag) => {
-            open.push((tag.local_name().as_ref() == b"style").then(String::new));
+            open.push((tag.local_name().as_ref() == "style").then(String::new));
             element(tag, depth)
         }
         Event::Empty(tag) => element(tag, depth),
         Event::End(_) => open.pop().flatten().map_or(Ok(()), |sheet| css(&sheet, depth)),
-        Event::PI(instruction) => found(instruction.starts_with(b"xml-stylesheet"), Variation::Unknown),
-        Event::DocType(declarations) => {
+        Event::PI(instruction) => found(instruction.starts_with("xml-stylesheet"), Variation::Unknown),
+        Event::DocType(text) => {
             // Illustrator names its namespaces by entities. Any other declaration can add markup or attributes.
             let is_namespace = |declaration: &str| declaration.starts_with("ENTITY ns_") && declaration.contains(" \"http://");
-            let text = String::from_utf8_lossy(declarations);
             found(
                 text.contains(['&', '@', '(']) || !text.split('<').skip(1).all(|part| part.strip_prefix('!').is_some_and(is_namespace)),
                 Variation::Unknown,
@@ -106,10 +105,10 @@ fn element(tag: &BytesStart<'_>, depth: usize) -> Search {
     found(ANIMATIONS.contains(&tag.local_name().as_ref()), Variation::Time)?;
     // The check for duplicates is quadratic.
     for attribute in tag.attributes().with_checks(false).flatten() {
-        let value = || unescape(&String::from_utf8_lossy(&attribute.value)).map(String::from).map_err(|_| Variation::Unknown);
+        let value = || unescape(&attribute.value).map(String::from).map_err(|_| Variation::Unknown);
         match attribute.key.local_name().as_ref() {
-            b"systemLanguage" | b"media" => return Err(Variation::Reader),
-            b"href" | b"src" | b"srcset" => embedded(&value()?, depth)?,
+            "systemLanguage" | "media" => return Err(Variation::Reader),
+            "href" | "src" | "srcset" => embedded(&value()?, depth)?,
             name if STYLES.contains(&name) => css(&value()?, depth)?,
             _ => {}
         }

@@ -6,4 +6,5 @@ pub mod forwarded;
 pub mod outgoing;
 pub mod public_url;
 pub mod sealing;
+pub mod tls;
 pub mod url_password;

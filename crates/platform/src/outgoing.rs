@@ -72,7 +72,7 @@ impl Outgoing {
 }
 
 fn load_certificates() -> Result<ClientConfig, String> {
-    let builder = ClientConfig::builder().with_native_roots();
+    let builder = crate::tls::client().with_native_roots();
     Ok(builder.map_err(|error| format!("This machine's certificates cannot be read: {error}."))?.with_no_client_auth())
 }
 

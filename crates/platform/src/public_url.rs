@@ -33,7 +33,7 @@ impl PublicUrl {
         if self.is_secure() {
             return vec![self.to_string()];
         }
-        let port = self.0.port().map(|port| format!(":{port}")).unwrap_or_default();
+        let port = self.0.port().map_or_default(|port| format!(":{port}"));
         let names = ["127.0.0.1", "localhost", "[::1]"].map(|host| format!("http://{host}{port}"));
         let mut origins = vec![self.to_string()];
         origins.extend(names.into_iter().filter(|name| *name != self.to_string()));

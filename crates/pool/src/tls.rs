@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
-use rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
@@ -69,11 +69,10 @@ pub struct Tls {
 impl Tls {
     /// Reads the files. Each connection does so anew, so that they can be renewed without a restart.
     pub fn load(&self) -> Result<ClientConfig, String> {
-        let (provider, listed, mut roots) = (ring::default_provider(), self.authorities.certificates()?, RootCertStore::empty());
+        let (provider, listed, mut roots) = (platform::tls::provider(), self.authorities.certificates()?, RootCertStore::empty());
         roots.add_parsable_certificates(listed.iter().cloned());
         let verifier = Verifier { roots, listed, checks_name: self.checks_name, algorithms: provider.signature_verification_algorithms };
-        let config = ClientConfig::builder_with_provider(provider.into()).with_safe_default_protocol_versions();
-        let config = config.map_err(|error| error.to_string())?.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
+        let config = platform::tls::client().dangerous().with_custom_certificate_verifier(Arc::new(verifier));
         match (&self.certificate, &self.key) {
             (None, None) => Ok(config.with_no_client_auth()),
             (Some(certificate), Some(key)) => {

@@ -1,8 +1,8 @@
 //! Generates secrets with the system's random generator. Only their hashes are stored.
 
 use data_encoding::{BASE32_NOPAD, BASE64URL_NOPAD};
-use rand::TryRngCore;
-use rand::rngs::OsRng;
+use rand::TryRng;
+use rand::rngs::SysRng;
 use sha2::{Digest, Sha256};
 
 /// Lets people and secret scanners recognise a token.
@@ -49,7 +49,7 @@ pub fn hash(secret: &str) -> Vec<u8> {
 /// If the operating system has no randomness.
 pub fn random<const N: usize>() -> [u8; N] {
     let mut bytes = [0; N];
-    OsRng.try_fill_bytes(&mut bytes).expect("the operating system has randomness");
+    SysRng.try_fill_bytes(&mut bytes).expect("the operating system has randomness");
     bytes
 }
 

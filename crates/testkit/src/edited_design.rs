@@ -3,7 +3,7 @@
 //! Every word with a digit is typed only once, so it can be traced through a merge.
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 mod checks;
 
@@ -93,7 +93,7 @@ struct Author {
 impl Author {
     fn word(&mut self) -> String {
         self.count += 1;
-        let invisible = INVISIBLE.get(self.below(60)).map(char::to_string).unwrap_or_default();
+        let invisible = INVISIBLE.get(self.below(60)).map_or_default(char::to_string);
         format!("{}{}{invisible}", self.letter, self.count)
     }
 

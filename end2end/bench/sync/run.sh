@@ -23,7 +23,7 @@ case ${1:-} in
     ack | hostile) entry=$1.mjs ;;
     *) entry=generator/main.ts ;;
 esac
-# Node 20 runs no TypeScript. The bundle lies among the packages that it imports.
+# Node.js cannot run parameter properties. The bundle lies among the packages that it imports.
 bundle=end2end/node_modules/.bench-sync.mjs
 app/editor/node_modules/.bin/esbuild "end2end/bench/sync/$entry" --bundle --platform=node --format=esm --packages=external --log-level=warning --outfile="$bundle"
 

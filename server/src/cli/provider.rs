@@ -140,6 +140,6 @@ impl SetArgs {
 }
 
 fn describe(ProviderStatus { settings, problem, .. }: &ProviderStatus) -> String {
-    let problem = problem.as_ref().map(|problem| format!("\t{}: {}", problem.at.date(), problem.text)).unwrap_or_default();
+    let problem = problem.as_ref().map_or_default(|problem| format!("\t{}: {}", problem.at.date(), problem.text));
     format!("{}\t{}\t{}{problem}", settings.slug, settings.name, settings.issuer)
 }

@@ -70,7 +70,7 @@ async fn finish(
     let (url, name) = (&state.config.public_url, attempt_cookie(&answer.state));
     let stored = BASE64_URL_SAFE_NO_PAD.decode(cookies::get(&headers, url, &name)).ok();
     let attempt: Option<Attempt> = stored.and_then(|stored| serde_json::from_slice(&stored).ok());
-    let next = attempt.as_ref().map(|attempt| attempt.next.clone()).unwrap_or_default();
+    let next = attempt.as_ref().map_or_default(|attempt| attempt.next.clone());
     let outcome = state.service.finish_company_sign_in(&provider, attempt, answer, &context.client).await;
     with_cookie(respond(&state, &context, outcome, &next).await, cookies::remove(url, &name))
 }

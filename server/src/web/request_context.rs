@@ -89,11 +89,11 @@ fn client_address(state: &AppState, request: &Request) -> IpAddr {
 
 /// Describes the browser behind a request.
 pub fn client_info(state: &AppState, request: &Request) -> ClientInfo {
-    let user_agent = request.headers().get(USER_AGENT).map(|value| String::from_utf8_lossy(value.as_bytes())).unwrap_or_default();
+    let user_agent = request.headers().get(USER_AGENT).map_or_default(|value| String::from_utf8_lossy(value.as_bytes()));
     ClientInfo {
         address: client_address(state, request).to_string(),
         user_agent: user_agent.chars().filter(|character| !character.is_control()).take(USER_AGENT_CHARS).collect(),
-        session: request.extensions().get::<Session>().and_then(Session::id).map(|id| session_key(id.0)).unwrap_or_default(),
+        session: request.extensions().get::<Session>().and_then(Session::id).map_or_default(|id| session_key(id.0)),
         challenge: cookies::get(request.headers(), &state.config.public_url, cookies::CHALLENGE).into(),
     }
 }

@@ -55,8 +55,7 @@ async fn submit(State(state): State<AppState>, Path(link): Path<String>, request
             ([(SET_COOKIE, cookie)], Redirect::to(&format!("/shared/{link}"))).into_response()
         }
         Err(error) => {
-            let body =
-                url::form_urlencoded::parse(&form).find(|(name, _)| name == "body").map(|(_, body)| body.into_owned()).unwrap_or_default();
+            let body = url::form_urlencoded::parse(&form).find(|(name, _)| name == "body").map_or_default(|(_, body)| body.into_owned());
             with_retry_after(render(&state, &link, &cookie, Some(&Refused { error: error.clone(), body })).await, &error)
         }
     }
@@ -64,7 +63,7 @@ async fn submit(State(state): State<AppState>, Path(link): Path<String>, request
 
 async fn render(state: &AppState, link: &str, cookie: &str, refused: Option<&Refused>) -> Response {
     let code = refused.map_or(StatusCode::OK, |refused| status(&refused.error));
-    let notice = refused.map(view::refusal).unwrap_or_default();
+    let notice = refused.map_or_default(view::refusal);
     match state.service.get_guest_page(link, cookie).await {
         Ok(GuestPage::Locked { is_code_sent, problem }) => {
             let notice = problem.filter(|_| refused.is_none()).map_or(notice, |problem| plain::alert(&problem));
@@ -72,8 +71,7 @@ async fn render(state: &AppState, link: &str, cookie: &str, refused: Option<&Ref
         }
         Ok(GuestPage::Open(text)) => plain::page(state, code, &text.title, &view::open(&text, link, &notice)),
         Err(error) => {
-            let notice =
-                view::refusal(&Refused { error: error.0.clone(), body: refused.map(|refused| refused.body.clone()).unwrap_or_default() });
+            let notice = view::refusal(&Refused { error: error.0.clone(), body: refused.map_or_default(|refused| refused.body.clone()) });
             plain::card(state, status(&error.0), "This link does not work", &notice)
         }
     }

@@ -135,7 +135,7 @@ impl TestResponse {
     }
 
     pub fn header(&self, name: &str) -> &str {
-        self.headers.get(name).map(|value| value.to_str().expect("ASCII")).unwrap_or_default()
+        self.headers.get(name).map_or_default(|value| value.to_str().expect("ASCII"))
     }
 
     /// Returns the full Set-Cookie header of the session.

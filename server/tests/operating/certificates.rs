@@ -4,7 +4,6 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
-use rustls::ServerConfig;
 use rustls::pki_types::PrivatePkcs8KeyDer;
 use tempfile::TempDir;
 use tokio_rustls::TlsAcceptor;
@@ -39,7 +38,7 @@ impl Certificates {
             std::fs::write(folder.path().join(name), pem).unwrap();
             folder.path().join(name)
         };
-        let config = ServerConfig::builder()
+        let config = platform::tls::server()
             .with_no_client_auth()
             .with_single_cert(vec![leaf.der().clone()], PrivatePkcs8KeyDer::from(key.serialize_der()).into());
         Self {

@@ -3,11 +3,12 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
+use platform::tls;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, KeyPair, date_time_ymd};
+use rustls::RootCertStore;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 use rustls::server::WebPkiClientVerifier;
-use rustls::{RootCertStore, ServerConfig};
 use sqlx::PgPool;
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -87,7 +88,7 @@ fn self_signed(file: &Path, last_year: i32) -> TlsAcceptor {
     let certificate = parameters.self_signed(&key).unwrap();
     std::fs::write(file, certificate.pem()).unwrap();
     let key = PrivatePkcs8KeyDer::from(key.serialize_der()).into();
-    Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(vec![certificate.der().clone()], key).unwrap()).into()
+    Arc::new(tls::server().with_no_client_auth().with_single_cert(vec![certificate.der().clone()], key).unwrap()).into()
 }
 
 #[testkit::test(slow)]
@@ -187,7 +188,8 @@ async fn a_self_signed_certificate_is_its_own_authority_until_it_expires(db: PgP
 async fn a_client_certificate_is_sent(db: PgPool) {
     let (company, mut clients) = (Certificates::new(), RootCertStore::empty());
     clients.add(CertificateDer::from_pem_file(&company.authority).unwrap()).unwrap();
-    let config = ServerConfig::builder().with_client_cert_verifier(WebPkiClientVerifier::builder(clients.into()).build().unwrap());
+    let verifier = WebPkiClientVerifier::builder_with_provider(clients.into(), tls::provider()).build().unwrap();
+    let config = tls::server().with_client_cert_verifier(verifier);
     let (chain, key) = (CertificateDer::from_pem_file(&company.certificate).unwrap(), PrivateKeyDer::from_pem_file(&company.key).unwrap());
     let front = Front::start(&db, &Arc::new(config.with_single_cert(vec![chain], key).unwrap()).into()).await;
     let query = format!("sslmode=verify-full&sslrootcert={}&sslcert={}", company.authority.display(), company.certificate.display());

@@ -57,7 +57,7 @@ async fn linked_files_come_along_later_too_and_come_out_again(db: PgPool) {
     for (path, bytes) in &files {
         assert!(laptop.bytes(&format!("new/{path}")) == *bytes && zip.by_name(path).unwrap().size() == bytes.len() as u64, "{path}");
     }
-    assert_eq!(zip.file_names().filter(|name| name.starts_with("papers/")).count(), 1);
+    assert_eq!(zip.file_names().map(Result::unwrap).filter(|name| name.starts_with("papers/")).count(), 1);
 
     laptop.write("old/adr/d.svg", "<svg/>");
     laptop.write("old/adr/big.png", vec![0; (5 << 20) + 1]);

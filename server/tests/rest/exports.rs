@@ -42,7 +42,7 @@ async fn every_exported_text_shows_its_own_pictures(db: PgPool) {
     let laptop = Laptop::with_token(&world, &admin.token).await;
     let zipped = admin.person.browser.request(reqwest::Method::GET, "/teams/payments/export.zip").send().await.unwrap().bytes().await;
     let mut zip = ZipArchive::new(Cursor::new(zipped.unwrap())).unwrap();
-    let mut names: Vec<String> = zip.file_names().map(|name| name.to_lowercase().replace("e\u{301}", "é")).collect();
+    let mut names: Vec<String> = zip.file_names().map(|name| name.unwrap().to_lowercase().replace("e\u{301}", "é")).collect();
     names.sort();
     names.dedup();
     assert_eq!(names.len(), zip.len(), "macOS and Windows keep every file apart");

@@ -8,7 +8,7 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use bytes::Bytes;
 use data_encoding::BASE64;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rooms::document::{Document, Forged};
 use rooms::merge::merge;
 use rooms::scan::scan;

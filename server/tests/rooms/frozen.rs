@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use model::account::Caller;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rooms::log::text_at_head;
 use sqlx::PgPool;
 use testkit::random::cases;

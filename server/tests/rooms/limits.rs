@@ -96,10 +96,10 @@ async fn the_largest_document_fits_in_one_frame_and_cannot_grow(db: PgPool) {
     ada.insert(0, &largest).await;
     ada.wait_saved().await;
     let mut ben = Client::open_synced(&server, &world, &world.ben).await;
-    assert!(ben.text() == largest);
+    assert_eq!(ben.text(), largest);
     ben.insert(0, "x").await;
     assert_eq!(ben.until_closed().await, 4413);
-    assert!(world.text().await == largest);
+    assert_eq!(world.text().await, largest);
     ada.delete(0, 10).await;
     ada.insert(0, "ten again\n").await;
     ada.wait_saved().await;

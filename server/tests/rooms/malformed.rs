@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use attacker::{Access, Target, attack};
 use generator::FrameGenerator;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use testkit::random::cases;
 

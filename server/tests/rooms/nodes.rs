@@ -7,7 +7,7 @@ use db::log::{Snapshot, delete_compacted, insert_snapshot};
 use nats::{Nats, Relay};
 use platform::clock::Clock;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rooms::log::{load, text_hash};
 use rooms::{CommittedText, Rooms};
 use sqlx::{AssertSqlSafe, PgPool};

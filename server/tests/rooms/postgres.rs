@@ -7,7 +7,7 @@ use cluster::Cluster;
 use model::ids::AccountId;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rooms::log::text_at_head;
 use testkit::random::cases;
 use tokio::time::{Instant, sleep, timeout};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use model::ids::ProposalId;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use tokio_util::sync::CancellationToken;
 use yrs::{Doc, GetString, Transact};
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use model::account::Caller;
 use model::ids::ProposalId;
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use rooms::log::InitialContent;
 use tokio::time::{sleep, timeout};

@@ -304,7 +304,7 @@ impl Company {
     /// Returns the last problem of `acme`, as the operator reads it.
     pub async fn problem(&self) -> String {
         let mut providers = self.server.service.sign_in_status().await.unwrap().providers.into_iter();
-        providers.find(|one| one.settings.slug == "acme").unwrap().problem.map(|problem| problem.text).unwrap_or_default()
+        providers.find(|one| one.settings.slug == "acme").unwrap().problem.map_or_default(|problem| problem.text)
     }
 }
 

@@ -64,7 +64,7 @@ pub fn Outline(
     let marked = Memo::new(move |_| {
         let current = current.get()?;
         let above = entries.with_value(|entries| {
-            entries.iter().find(|entry| entry.heading.anchor == current).map(|entry| entry.ancestors.clone()).unwrap_or_default()
+            entries.iter().find(|entry| entry.heading.anchor == current).map_or_default(|entry| entry.ancestors.clone())
         });
         folded.with(|folded| above.into_iter().find(|anchor| folded.contains(anchor))).or(Some(current))
     });
@@ -74,7 +74,7 @@ pub fn Outline(
         let is_folded = |anchor| folded.with(|folded| folded.contains(anchor));
         let (is_hidden, is_folded) = (entry.ancestors.iter().any(is_folded), is_folded(&entry.heading.anchor));
         let is_current = marked.with(|marked| marked.as_ref() == Some(&entry.heading.anchor));
-        RowState { is_hidden, is_folded, is_current, marks: marks.map(|marks| marks.run((index, is_folded))).unwrap_or_default() }
+        RowState { is_hidden, is_folded, is_current, marks: marks.map_or_default(|marks| marks.run((index, is_folded))) }
     };
     let list = move || {
         let row = |(index, entry): (usize, &NestedHeading)| {

@@ -21,7 +21,7 @@ fn tone(state: SaveState) -> &'static str {
 #[component]
 pub fn StatusLine(saving: Signal<Option<SaveState>>) -> impl IntoView {
     let (status, spoken) = (Memo::new(move |_| saving.get().map(|state| state.status)), RwSignal::new(String::new()));
-    let speak = move || drop(spoken.try_set(saving.try_get_untracked().flatten().map(SaveState::label).unwrap_or_default()));
+    let speak = move || drop(spoken.try_set(saving.try_get_untracked().flatten().map_or_default(SaveState::label)));
     Effect::new(move |waiting: Option<Option<TimeoutHandle>>| {
         if let Some(timeout) = waiting.flatten() {
             timeout.clear();

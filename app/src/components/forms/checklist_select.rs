@@ -14,7 +14,7 @@ pub fn ChecklistSelect(
 ) -> impl IntoView {
     let option = move |id: Option<DesignKind>, name: String| {
         let is_selected = move || chosen.get().or(fallback) == id;
-        view! { <option value=id.map(String::from).unwrap_or_default() selected=untrack(is_selected) prop:selected=is_selected>{name}</option> }
+        view! { <option value=id.map_or_default(String::from) selected=untrack(is_selected) prop:selected=is_selected>{name}</option> }
     };
     let none = fallback.is_none().then(|| (None, "None".to_owned()));
     let all = none.into_iter().chain(checklists.into_iter().map(|checklist| (Some(checklist.id), checklist.name)));

@@ -15,7 +15,7 @@ use crate::pages::links;
 pub(super) fn GuestPart(panel: Panel) -> impl IntoView {
     let (create, revoke, shares) = (Call::<CreateShare>::new(), Call::<RevokeShare>::new(), panel.part(|data| data.guests.clone()));
     panel.refetch_after(move || create.version().get() + revoke.version().get());
-    let kinds = panel.part(|data| data.guests.as_ref().map(|shares| shares.kinds.clone()).unwrap_or_default());
+    let kinds = panel.part(|data| data.guests.as_ref().map_or_default(|shares| shares.kinds.clone()));
     let (is_admin, is_off) = (panel.is_admin(), panel.part(|data| data.guests.is_some() && !data.allows_guests));
     let has_content = panel.part(|data| data.guests.as_ref().is_some_and(|all| !all.links.is_empty() || !all.kinds.is_empty()));
     let can_allow = move || is_admin.get() && is_off.get();

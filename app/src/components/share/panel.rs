@@ -24,7 +24,7 @@ pub(super) struct Panel {
 impl Panel {
     /// Returns a part of the data as a memo, so that typed text and the focus survive changes of the other parts.
     pub fn part<T: Default + PartialEq + Send + Sync + 'static>(self, pick: fn(&Sharing) -> T) -> Memo<T> {
-        Memo::new(move |_| self.data.with(|data| data.as_ref().map(pick).unwrap_or_default()))
+        Memo::new(move |_| self.data.with(|data| data.as_ref().map_or_default(pick)))
     }
 
     pub fn is_restricted(self) -> Memo<bool> {

@@ -26,7 +26,7 @@ pub(super) fn log(page: Context, connection: ConnectionId) -> AnyView {
         async move { backend::call(list).await.map(Some) }
     });
     keep_current(page, log, after);
-    let rows = move || log.with(|log| log.as_ref().map(|log| log.items.clone()).unwrap_or_default());
+    let rows = move || log.with(|log| log.as_ref().map_or_default(|log| log.items.clone()));
     let row = move |first: Delivery| row(log, SendAgain { team: page.team.get_value(), connection, delivery: first.id }, first);
     let next = Memo::new(move |_| log.with(|log| log.as_ref()?.next.clone()));
     let turn = move |label: &'static str, to: Option<String>| {

@@ -43,7 +43,7 @@ fn HelpPage(page: Memo<String>, text: RenderedText) -> impl IntoView {
     });
     // The first heading is the page's title, and the style sheet hides it in the text.
     let mut headings = text.headings.into_iter();
-    let title = headings.next().map(|heading| heading.text).unwrap_or_default();
+    let title = headings.next().map_or_default(|heading| heading.text);
     let headings: Vec<Heading> = headings.collect();
     view! {
         <Title text=title.clone()/>

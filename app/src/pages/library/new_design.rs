@@ -90,7 +90,7 @@ pub fn NewDesignDialog(dialog: NewDesign) -> impl IntoView {
     });
     let (session, title) = (expect_context::<Session>(), RwSignal::new("New design".to_owned()));
     Effect::new(move || {
-        let teams = session.me.get().and_then(Result::ok).flatten().map(|me| me.teams).unwrap_or_default();
+        let teams = session.me.get().and_then(Result::ok).flatten().map_or_default(|me| me.teams);
         let found = team.with(|slug| teams.into_iter().find(|team| team.slug == *slug));
         title.set(found.map_or_else(|| "New design".into(), |team| format!("New design in {}", team.name)));
     });

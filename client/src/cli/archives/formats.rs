@@ -1,7 +1,7 @@
 //! What to do about a file that the command cannot import.
 
 pub fn extension(path: &str) -> String {
-    path.rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase()).unwrap_or_default()
+    path.rsplit_once('.').map_or_default(|(_, extension)| extension.to_ascii_lowercase())
 }
 
 /// Says how a document in an archive can come.

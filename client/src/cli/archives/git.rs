@@ -99,7 +99,7 @@ impl Git {
     /// Returns the old and the new name of each rename that is not committed yet.
     pub fn staged_renames(&self) -> Result<Vec<(String, String)>> {
         let fields = self.list(&["diff", "--cached", "-z", "--name-status", "-M", "--diff-filter=R"])?;
-        Ok(fields.chunks_exact(3).map(|rename| (rename[1].clone(), rename[2].clone())).collect())
+        Ok(fields.as_chunks().0.iter().map(|[_, from, to]| (from.clone(), to.clone())).collect())
     }
 
     /// Returns `None` before the first commit.

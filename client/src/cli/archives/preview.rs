@@ -83,7 +83,7 @@ pub fn table(rows: &[Row]) -> String {
     shown.sort_by_key(|row| (row.action as u8, row.number));
     let mut out = if shown.is_empty() { String::new() } else { format!("{:8}{:13}{:12}Title and file\n", "Number", "State", "Date") };
     for row in shown {
-        let number = row.number.map(|number| format!("D-{number}")).unwrap_or_default();
+        let number = row.number.map_or_default(|number| format!("D-{number}"));
         let mut seen = HashSet::new();
         let authors: Vec<&str> = row.authors.iter().map(|author| author.name.as_str()).filter(|name| seen.insert(*name)).collect();
         let by = if authors.is_empty() { String::new() } else { format!(", by {}", authors.join(", ")) };

@@ -23,7 +23,7 @@ impl Progress {
         self.done += 1;
         let (pause, end) = if stderr().is_terminal() { (TERMINAL_PAUSE, '\r') } else { (LOG_PAUSE, '\n') };
         if self.shown.elapsed() >= pause {
-            let total = self.total.map(|total| format!(" of {total}")).unwrap_or_default();
+            let total = self.total.map_or_default(|total| format!(" of {total}"));
             let _ = write!(stderr(), "{} {}{total}…{end}", self.work, self.done);
             self.shown = Instant::now();
         }

@@ -93,7 +93,7 @@ impl<'a> Sender<'a> {
     /// Adds the text and its pictures to a request. A picture that the server refuses is named, and the text still goes.
     async fn with_file(&self, row: &Row, mut fields: Value) -> Result<Value> {
         let (text, mut pictures) = (self.source.text(&row.path)?, PictureMap::new());
-        let remote = self.network.as_ref().map(|_| render::picture_keys(&text)).unwrap_or_default();
+        let remote = self.network.as_ref().map_or_default(|_| render::picture_keys(&text));
         for key in row.pictures.keys().chain(remote.iter().filter(|key| file_path::is_remote(key) && !row.pictures.contains_key(*key))) {
             match self.upload(row, key).await {
                 // The real file has the same fingerprint, so no later run would send it.

@@ -1,5 +1,6 @@
 //! The files of a zip. Notion's export is a zip that holds only zips, whose files are taken together.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read};
@@ -51,7 +52,8 @@ impl Zips {
         for index in 0..zip.len() {
             let entry = zip.by_index_raw(index).map_err(|_| damaged())?;
             // macOS writes UTF-8 without saying so, and Windows writes its own code page.
-            let path = decode::path(std::str::from_utf8(entry.name_raw()).unwrap_or(entry.name()));
+            let name = str::from_utf8(entry.name_raw()).map(Cow::from).or_else(|_| entry.name()).map_err(|_| damaged())?;
+            let path = decode::path(&name);
             if entry.is_file() && !path.split('/').any(decode::is_clutter) {
                 own.push((path, index, entry.size()));
             }

@@ -99,7 +99,7 @@ impl<'a> Search<'a> {
         let mut had: HashSet<Phrase> = last.parts.iter().flatten().copied().collect();
         if let Some(replaced) = &traces.replaced {
             let put = Wording::of(&replaced.by);
-            let mut taken = replaced.committed.as_ref().map(|text| Wording::of(text).parts.concat()).unwrap_or_default();
+            let mut taken = replaced.committed.as_ref().map_or_default(|text| Wording::of(text).parts.concat());
             for part in &last.parts {
                 let uncommitted: Vec<Phrase> = part.iter().copied().filter(|phrase| !put.has(*phrase)).collect();
                 let is_back_from_stash = file.count(&uncommitted) * 2 > uncommitted.len();

@@ -35,7 +35,7 @@ impl Likeness {
         let ends = own.iter().take(2).chain(own.iter().skip(2).next_back());
         let pairs = ends.flat_map(|text| known.iter().map(move |known| (measure(text, &known.text), text, &known.text)));
         let best = pairs.max_by_key(|(percent, ..)| *percent);
-        best.map(|(percent, text, known)| Self { percent, has_same_title: is_part || title(text) == title(known) }).unwrap_or_default()
+        best.map_or_default(|(percent, text, known)| Self { percent, has_same_title: is_part || title(text) == title(known) })
     }
 }
 

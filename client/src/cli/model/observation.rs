@@ -34,7 +34,7 @@ pub fn format_verdict(file: &str, Verdict { compared, findings, notes, .. }: &Ve
     }];
     lines.extend(notes.iter().map(|note| format!("  {note}")));
     for MissingCall { line, column, says, effect, asks, .. } in findings {
-        let effect = effect.as_ref().map(|effect| format!(" {effect}")).unwrap_or_default();
+        let effect = effect.as_ref().map_or_default(|effect| format!(" {effect}"));
         lines.push(format!("{file}:{line}:{column}: observed: {says}\n    {asks}{effect}"));
     }
     printable(&lines.join("\n"))

@@ -63,7 +63,7 @@ fn finding_lines(file: &str, model: &Model, finding: &Finding, is_explained: boo
         let words: Vec<&str> = question.answers().iter().map(|answer| answer.words).collect();
         Some(format!("{} Add to “{}” one of: {}.", question.asks, model.name(question.about), words.join(", ")))
     });
-    let advice = advice.map(|advice| format!("\n    {advice}")).unwrap_or_default();
+    let advice = advice.map_or_default(|advice| format!("\n    {advice}"));
     let on = if *element == Element::System { " (whole system)" } else { "" };
     format!("{file}:{}:{}: {} {}: {message}{on}{advice}", span.line, span.column, severity.as_str(), rule.id)
 }

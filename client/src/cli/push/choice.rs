@@ -22,7 +22,7 @@ pub fn choose_files(checkout: &Checkout, files: &[PathBuf], known: Option<&Link>
         named.push(LinkedFile::new(path));
     }
     let has = |files: &[LinkedFile], file: &LinkedFile| files.iter().any(|other| other.path == file.path);
-    let mut linked = known.map(|link| link.files.clone()).unwrap_or_default();
+    let mut linked = known.map_or_default(|link| link.files.clone());
     let missing = |file: &LinkedFile| !has(&named, file) && !checkout.root.join(&file.path).exists();
     if linked.iter().any(missing) && linked.iter().all(|file| missing(file) || has(&named, file)) {
         linked.retain(|file| !missing(file));

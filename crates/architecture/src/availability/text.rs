@@ -16,7 +16,7 @@ pub fn describe_flow(model: &Model, analysis: &Analysis, flow: usize) -> Vec<Str
     if !has_figures {
         return vec![describe_needs(model, &analysis.components, flow).unwrap_or("It needs nothing that can fail as a whole.".into())];
     }
-    let objective = model.objective(flow).map(|share| format!(" (objective: {})", format_objective(share))).unwrap_or_default();
+    let objective = model.objective(flow).map_or_default(|share| format!(" (objective: {})", format_objective(share)));
     let verb = if accepted.is_some() { "Done without delay" } else { "Available" };
     let minutes = (1.0 - at_most) * MINUTES_PER_MONTH;
     let lost = match (minutes >= 0.95, at_least < at_most) {

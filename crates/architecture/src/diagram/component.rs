@@ -13,11 +13,11 @@ use crate::{ComponentKind, Element};
 
 pub fn draw(out: &mut String, scene: &Scene, component: usize, emphasis: Emphasis, options: DiagramOptions) -> fmt::Result {
     let (declared, caption, area) = (&scene.model.components[component], &scene.captions[component], scene.layout.boxes[component]);
-    let made_with = declared.technology.as_ref().map(|technology| format!(", {technology}")).unwrap_or_default();
+    let made_with = declared.technology.as_ref().map_or_default(|technology| format!(", {technology}"));
     let state_label = options.simulation.and_then(|simulation| StateLabel::new(simulation, component));
-    let state = state_label.as_ref().map(|state_label| format!(": {}", state_label.word)).unwrap_or_default();
-    let note = note(scene.model, component).map(|note| format!(", {note}")).unwrap_or_default();
-    let kind = stated_kind(declared).map(|kind| format!(", {kind}")).unwrap_or_default();
+    let state = state_label.as_ref().map_or_default(|state_label| format!(": {}", state_label.word));
+    let note = note(scene.model, component).map_or_default(|note| format!(", {note}"));
+    let kind = stated_kind(declared).map_or_default(|kind| format!(", {kind}"));
     let title = format!("{}{kind}{made_with}{}{note}{state}", declared.title(), replicas(scene.model, component));
     let is_selected = options.selected == Some(component);
     if let Some(link) = options.link {

@@ -41,7 +41,7 @@ impl Parser {
                 self.doubts.push((span.from, format!("“{word}” is read as the protocol. If it is another target, put a comma before it.")));
             } else if follows_comma {
                 let meant = self.components.find((word, span)).err().and_then(|problem| problem.instead);
-                let hint = meant.map(|name| format!(" Did you mean “{name}”?")).unwrap_or_default();
+                let hint = meant.map_or_default(|name| format!(" Did you mean “{name}”?"));
                 self.doubts.push((span.from, format!("“{word}” is read as the protocol, because no component has that name.{hint}")));
             }
         }

@@ -40,7 +40,7 @@ impl Parser {
                 return Err(ParseError::new(span, "Only a flow can have several arrows. Put this dependency on its own line."));
             }
             other => {
-                let part = other.map(|token| token.to_string()).unwrap_or_default();
+                let part = other.map_or_default(|token| token.to_string());
                 return Err(ParseError::new(span, format!("{part} is not expected here.")));
             }
         };

@@ -70,7 +70,7 @@ fn out_of_reach(input: &RuleInput, findings: &mut Findings) {
         let (cause, _) = input.flows[flow].largest_causes(1).pop()?;
         // A finding on what another design describes would not be shown.
         let is_elsewhere = matches!(cause, Element::Component(_)) && model.notes(cause).is_set(Property::See);
-        Some(cause).filter(|_| !is_elsewhere)
+        (!is_elsewhere).then_some(cause)
     };
     findings.group(2, &largest_cause, &|cause, _, flows| {
         let lowest = flows.iter().copied().reduce(|one, other| if input.flows[other].at_most < input.flows[one].at_most { other } else { one });

@@ -106,7 +106,7 @@ fn outlasts_caller(input: &RuleInput, findings: &mut Findings) {
             continue;
         };
         let (duration, caller) = (describe_duration(input, call), model.components[model.dependencies[caller].from].title());
-        let during = flow.map(|flow| format!(" in “{}”", model.flows[flow].name)).unwrap_or_default();
+        let during = flow.map_or_default(|flow| format!(" in “{}”", model.flows[flow].name));
         let message = format!("{duration}, but{during} “{caller}” gives up after {}.", format_duration(patience));
         findings.add(Element::Dependency(call), message).concerns(flow.as_slice());
     }

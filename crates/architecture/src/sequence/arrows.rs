@@ -29,7 +29,7 @@ pub fn select(diagram: &Diagram, kinds: &[Option<ComponentKind>]) -> (Vec<Arrow>
     // The longest, then one that a client starts, then the first.
     let is_client = |index: usize| kinds[index] == Some(ComponentKind::Client);
     let main = (0..others.len()).rev().max_by_key(|story| (others[*story].len(), is_client(others[*story][0].from)));
-    let mut arrows = main.map(|main| others.remove(main)).unwrap_or_default();
+    let mut arrows = main.map_or_default(|main| others.remove(main));
     let to_itself = diagram.messages.iter().filter(|message| message.from == message.to).count();
     let joined = joined(diagram);
     let starters: BTreeSet<usize> = others.iter().map(|story| story[0].from).collect();

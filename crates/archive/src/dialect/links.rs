@@ -108,7 +108,7 @@ fn wiki_link(inner: &str, is_embedded: bool, from: &str, paths: &Paths) -> Optio
         words.into()
     };
     let file = if name.is_empty() && heading.is_some() { String::new() } else { address(from, file) };
-    let anchor = heading.map(|heading| format!("#{}", render::slug(heading))).unwrap_or_default();
+    let anchor = heading.map_or_default(|heading| format!("#{}", render::slug(heading)));
     Some(format!("[{}]({file}{anchor})", if shown.is_empty() { place } else { &shown }))
 }
 

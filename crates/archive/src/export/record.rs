@@ -64,7 +64,7 @@ pub fn decision(record: &Record<'_>) -> String {
     let facts = [
         ("Written by", names.join(", ")),
         (if imported.is_some() { "Imported without a review by" } else { "Merged by" }, by.signature()),
-        ("Source", imported.map(Origin::place).unwrap_or_default()),
+        ("Source", imported.map_or_default(Origin::place)),
         ("Date", imported.map_or_else(|| at.date().to_string(), |origin| origin.date.clone().unwrap_or_default())),
         ("Content hash (SHA-256)", (*content_hash).to_owned()),
         ("Pictures hash (SHA-256)", pictures_hash.unwrap_or_default().to_owned()),

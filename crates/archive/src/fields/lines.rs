@@ -31,7 +31,7 @@ impl Fields {
             }
             // The head of a table about other things may have a column "Title".
             [rule, rows @ ..] if is_rule(rule) && normal(keys[0]) == "title" && !rows.iter().any(|row| is_field(cells(row)[0])) => {}
-            _ => keys.chunks_exact(2).for_each(|pair| self.add(pair[0], pair[1])),
+            _ => keys.as_chunks().0.iter().for_each(|&[key, value]| self.add(key, value)),
         }
     }
 }

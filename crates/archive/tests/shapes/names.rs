@@ -3,7 +3,7 @@
 use archive::{Action, Entry, Inventory, Source, StoredDesign, Ties, describe, plan};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 use crate::{row, rows};
 

@@ -56,7 +56,7 @@ pub async fn set_in_comment(db: &mut Writer, comment: CommentId, changes: &[Chos
 
 pub async fn find_in_comment(db: impl PgExecutor<'_>, comment: CommentId) -> sqlx::Result<Vec<ChosenChange>> {
     let query = sqlx::query_scalar!(r#"select changes as "changes: Json<Vec<ChosenChange>>" from comments where id = $1"#, comment.0);
-    Ok(query.fetch_optional(db).await?.flatten().map(|json| json.0).unwrap_or_default())
+    Ok(query.fetch_optional(db).await?.flatten().map_or_default(|json| json.0))
 }
 
 /// Lists these threads' answers that carry changes, oldest first. A `viewer` also gets their own drafts and the shared ones that they see.

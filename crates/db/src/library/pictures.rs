@@ -203,7 +203,7 @@ pub async fn set_in_proposal(db: &mut Writer, proposal: ProposalId, pictures: &P
 /// Returns the pictures that a proposal has in place of its version's.
 pub async fn find_in_proposal(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<PictureMap> {
     let found = sqlx::query_scalar!(r#"select pictures as "pictures: Json<PictureMap>" from proposals where id = $1"#, proposal.0);
-    Ok(found.fetch_optional(db).await?.map(|pictures| pictures.0).unwrap_or_default())
+    Ok(found.fetch_optional(db).await?.map_or_default(|pictures| pictures.0))
 }
 
 /// Takes these paths out of a proposal's map.

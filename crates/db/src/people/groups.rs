@@ -31,9 +31,7 @@ pub async fn list_by_team(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result
     .fetch_all(db)
     .await?;
     let groups = rows.into_iter();
-    Ok(groups
-        .map(|row| Group { id: GroupId(row.id), name: row.name, members: row.members.map(|Json(all)| all).unwrap_or_default() })
-        .collect())
+    Ok(groups.map(|row| Group { id: GroupId(row.id), name: row.name, members: row.members.map_or_default(|Json(all)| all) }).collect())
 }
 
 /// Inserts an empty group. Fails with `taken` if the team already has a group of that name.

@@ -77,7 +77,7 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: Acc
 }
 
 fn list<T>(column: Option<Json<Vec<T>>>) -> Vec<T> {
-    column.map(|json| json.0).unwrap_or_default()
+    column.map_or_default(|json| json.0)
 }
 
 /// The next step does not ask why a verdict no longer counts.

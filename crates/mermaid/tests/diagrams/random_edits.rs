@@ -3,7 +3,7 @@
 use mermaid::compare::{Fate, Union, changes};
 use mermaid::{DiagramPart, Kind, scan};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 #[derive(Clone, Debug, PartialEq)]
 struct Item {

@@ -147,7 +147,7 @@ impl Standing {
     pub fn dated_words(&self) -> String {
         match &self.words {
             Some(LeadingWords { source: Source::Amendment, text, when }) => format!("Amended{}: {text}", say_on(when.as_ref())),
-            words => words.as_ref().map(|words| words.text.clone()).unwrap_or_default(),
+            words => words.as_ref().map_or_default(|words| words.text.clone()),
         }
     }
 
@@ -206,5 +206,5 @@ impl Recheck {
 }
 
 fn say_on(when: Option<&Moment>) -> String {
-    when.map(|when| format!(" on {}", say_stored_date(&when.day))).unwrap_or_default()
+    when.map_or_default(|when| format!(" on {}", say_stored_date(&when.day)))
 }

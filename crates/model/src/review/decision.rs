@@ -225,7 +225,7 @@ mod tests {
     /// Builds votes one second apart. Person 0 is a former member.
     fn votes(given: Vec<(u128, Verdict, ReviewStatus)>) -> Vec<Vote> {
         let vote = |(nth, (person, verdict, standing))| Vote {
-            by: Person { id: Some(AccountId(uuid::Uuid::from_u128(person))).filter(|_| person > 0), name: person.to_string(), via: None },
+            by: Person { id: (person > 0).then_some(AccountId(uuid::Uuid::from_u128(person))), name: person.to_string(), via: None },
             revision: 1,
             verdict,
             summary: String::new(),

@@ -24,7 +24,7 @@ impl FromStr for Proxy {
         }
         // The matcher is hyper's only way to turn a proxy's URL into an address and credentials.
         let any = Uri::from_static("https://any.invalid");
-        Matcher::builder().https(url.as_str()).build().intercept(&any).map(Self).ok_or_else(|| FORM.into())
+        Matcher::builder().https(url.as_str()).build_lossy().intercept(&any).map(Self).ok_or_else(|| FORM.into())
     }
 }
 

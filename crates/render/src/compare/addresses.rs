@@ -42,7 +42,7 @@ impl Target<'_> {
         let address = if self.address.starts_with("data:") { "embedded" } else { self.address };
         let quoted = [self.alt, self.title].into_iter().filter(|text| !text.is_empty()).map(|text| format!("“{text}”"));
         let name = self.shown.and_then(|(key, _)| key).unwrap_or(address);
-        let layout = self.shown.map(|(_, layout)| describe_layout(address, layout)).unwrap_or_default();
+        let layout = self.shown.map_or_default(|(_, layout)| describe_layout(address, layout));
         std::iter::once(name.to_owned()).chain(quoted).chain(layout).collect::<Vec<_>>().join(" ")
     }
 }

@@ -123,7 +123,7 @@ fn is_item(unit: &Unit<'_>) -> bool {
 
 /// Returns the name and the value of a line `name: value`.
 fn split<'a>(unit: &Unit<'a>) -> Option<(String, &'a str)> {
-    let line = Some(unit.body.trim()).filter(|_| !is_item(unit))?;
+    let line = (!is_item(unit)).then_some(unit.body.trim())?;
     let quoted = ['"', '\''].into_iter().find_map(|quote| Some(line.strip_prefix(quote)?.find(quote)? + 2)).unwrap_or(0);
     let is_separator = |at: &usize| *at >= quoted && line[at + 1..].chars().next().is_none_or(char::is_whitespace);
     let colon = line.match_indices(':').map(|(at, _)| at).find(is_separator)?;

@@ -46,7 +46,7 @@ impl Labels {
                 Event::FootnoteReference(label) => fold(&format!("^{label}")),
                 Event::Start(Tag::FootnoteDefinition(label)) if span.start >= note_end => {
                     note_end = span.end;
-                    let words = text[span.clone()].split_once("]:").map(|(_, note)| in_one_line(note)).unwrap_or_default();
+                    let words = text[span.clone()].split_once("]:").map_or_default(|(_, note)| in_one_line(note));
                     labels.definitions.entry(fold(&format!("^{label}"))).or_insert_with(|| define(span, words));
                     continue;
                 }

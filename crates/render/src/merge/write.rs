@@ -72,7 +72,7 @@ impl<'a> Writer<'a> {
     /// Writes a unit whose conflict includes its marker.
     fn marked_unit(&mut self, row: &'a Row, group: Option<usize>) {
         self.merged.text.push_str(self.leads.between(self.previous, row, Some(MINE)).0);
-        let whole = |side: usize| row.unit(self.texts, side).map(|unit| [unit.marker, unit.body].concat()).unwrap_or_default();
+        let whole = |side: usize| row.unit(self.texts, side).map_or_default(|unit| [unit.marker, unit.body].concat());
         let (mine, theirs) = (whole(MINE), whole(THEIRS));
         self.conflict(ConflictKind::Edit, group, &mine, &theirs);
         self.previous = row;

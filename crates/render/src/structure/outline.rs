@@ -52,12 +52,11 @@ pub fn of(old: Option<&str>, new: &str, targets: &Targets) -> Vec<OutlineSection
         change: None,
     };
     let mut outline: Vec<OutlineSection> = sections.iter().enumerate().map(describe).collect();
-    let changed =
-        old.map(|old| changes(&sections::wordings(old, &sections::scan(old, &targets.old_pictures)), &sections)).unwrap_or_default();
+    let changed = old.map_or_default(|old| changes(&sections::wordings(old, &sections::scan(old, &targets.old_pictures)), &sections));
     for (index, change) in changed.into_iter().filter(|&(_, change)| change != SectionChange::Gone) {
         outline[index].change = Some(change);
     }
-    let hunks = old.map(|old| diff::lines(old, new)).unwrap_or_default();
+    let hunks = old.map_or_default(|old| diff::lines(old, new));
     words::count_each(&tree.blocks, &mut |span, words| {
         let section = &mut outline[sections.partition_point(|section| section.start <= span.start) - 1];
         section.words = section.words.saturating_add(words);

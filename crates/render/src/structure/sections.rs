@@ -78,7 +78,7 @@ pub fn wordings<'a>(text: &'a str, scan: &Scan) -> Vec<Wording<'a>> {
     let section = |heading: Option<&context::ScannedHeading>, next: usize| {
         let (start, end) = (heading.map_or(0, |heading| heading.start), scan.headings.get(next).map_or(text.len(), |next| next.start));
         Wording {
-            heading: heading.map(|heading| crate::tree::emoji::in_words(&heading.text)).unwrap_or_default(),
+            heading: heading.map_or_default(|heading| crate::tree::emoji::in_words(&heading.text)),
             level: heading.map_or(0, |heading| heading.level),
             anchor: None,
             path: Vec::new(),

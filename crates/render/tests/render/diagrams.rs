@@ -4,7 +4,7 @@ use model::anchor::{slice, utf16_len};
 use model::diff::DiffMode;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use render::{Diagrams, Targets, TextMap};
 use serde_json::Value;
 

@@ -243,7 +243,7 @@ pub fn words_without_deleted(html: &str) -> Vec<String> {
                 );
             }
             Piece::Close(_) => drop(omitted.pop()),
-            Piece::Text(text) => return Some(text).filter(|_| omitted.last() == Some(&false)),
+            Piece::Text(text) => return (omitted.last() == Some(&false)).then_some(text),
         }
         None
     }))

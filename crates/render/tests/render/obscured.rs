@@ -77,6 +77,7 @@ fn a_row_says_what_is_hidden() {
         (r"$\color{white}x$", "Part of this formula may be too faint to read"),
         (r"$8\llap{3}$", "Parts of this formula may cover each other"),
         (r"$\tiny x$", "Part of this formula is too small to read"),
+        (r"$\reflectbox{10}$", "Part of this formula is mirrored"),
         (r"$\def\a{1}\a$", "This formula may not show all of its source"),
         ("```mermaid\ngraph LR\nstyle A opacity:0\n```", "Part of this diagram may be hidden"),
         ("```mermaid\ngraph LR\n%% approve\n```", "This diagram has comments that are not shown"),

@@ -148,7 +148,7 @@ impl Room {
         if update == wire::EMPTY_UPDATE && edit.cause.is_none() {
             return Ok(Ok(None));
         }
-        let claims = edit.account.map(|account| self.claim_clients(account, &scan)).unwrap_or_default();
+        let claims = edit.account.map_or_default(|account| self.claim_clients(account, &scan));
         // A hold rejects an edit that a person requested, just as it rejects their typing.
         let by_server = edit.account.is_none();
         let (bytes, account, cause) = (update.into(), edit.account, edit.cause);

@@ -192,13 +192,11 @@ impl FrameParser {
 fn unmask(body: &mut [u8], mask: [u8; 4]) {
     let [a, b, c, d] = mask;
     let key = u64::from_ne_bytes([a, b, c, d, a, b, c, d]);
-    let mut words = body.chunks_exact_mut(8);
-    for word in &mut words {
-        let mut whole = [0; 8];
-        whole.copy_from_slice(word);
-        word.copy_from_slice(&(u64::from_ne_bytes(whole) ^ key).to_ne_bytes());
+    let (words, rest) = body.as_chunks_mut();
+    for word in words {
+        *word = (u64::from_ne_bytes(*word) ^ key).to_ne_bytes();
     }
-    for (byte, key) in words.into_remainder().iter_mut().zip(mask.iter().cycle()) {
+    for (byte, key) in rest.iter_mut().zip(mask.iter().cycle()) {
         *byte ^= key;
     }
 }

@@ -182,8 +182,8 @@ impl Outgoing {
     fn write_queued(&self, state: &mut State) {
         while !state.queue.is_empty() {
             let mut slices = [IoSlice::new(&[]); 2 * FRAMES_PER_WRITE];
-            for (pair, frame) in slices.chunks_exact_mut(2).zip(&state.queue) {
-                pair.copy_from_slice(&frame.slices());
+            for (pair, frame) in slices.as_chunks_mut().0.iter_mut().zip(&state.queue) {
+                *pair = frame.slices();
             }
             match self.socket.try_write_vectored(&slices) {
                 Ok(bytes) => state.advance(bytes),

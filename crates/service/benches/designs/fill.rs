@@ -4,7 +4,7 @@ use model::account::Caller;
 use model::ids::{AccountId, TeamId};
 use platform::clock::fresh_id;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use uuid::Uuid;
 

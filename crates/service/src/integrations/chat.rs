@@ -90,7 +90,7 @@ fn request(url: &str, token: Option<&str>, body: Option<&Value>) -> http::Result
     if let Some(token) = token {
         request = request.header(AUTHORIZATION, format!("Bearer {token}"));
     }
-    request.body(body.map(|body| body.to_string().into_bytes()).unwrap_or_default())
+    request.body(body.map_or_default(|body| body.to_string().into_bytes()))
 }
 
 /// Returns an answer's JSON, or null.

@@ -46,7 +46,7 @@ impl Service {
         let accepted = db::versions::find_by_number(&self.db, design, number).await?;
         let (update, accepted) = update.zip(accepted).ok_or_else(|| Error::not_found("version"))?;
         let previous = db::versions::find_by_number(&self.db, design, number - 1).await?;
-        let (previous_text, previous_pictures) = previous.map(|version| (version.text, version.pictures.0)).unwrap_or_default();
+        let (previous_text, previous_pictures) = previous.map_or_default(|version| (version.text, version.pictures.0));
         let theirs = pictures::changed(&previous_pictures, &accepted.pictures);
         let replaced = [self.own_pictures(proposal, &theirs, [&previous_text, &accepted.text]).await?, theirs];
         let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text, replaced });

@@ -27,7 +27,7 @@ impl Service {
             ..InboxDetail::default()
         };
         if let Some(thread) = reminder.thread {
-            let own = db::decisions::find_follow_up(&mut *change.tx, thread).await?.map(|stored| stored.words).unwrap_or_default();
+            let own = db::decisions::find_follow_up(&mut *change.tx, thread).await?.map_or_default(|stored| stored.words);
             detail.quote = Some(FirstWords::load_in(&mut change.tx, &[thread], change.at).await?.unless(&own, thread));
         }
         db::reminders::send(&mut change.tx, reminder, &detail, change.at).await?;

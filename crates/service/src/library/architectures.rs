@@ -23,7 +23,7 @@ impl Handle<GetArchitecture> for Service {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         self.charge(caller, Cost::Analysis)?;
         let markdown = self.load_side(proposal, text).await?.markdown;
-        let accepted = db::proposals::find_base_version(&self.db, proposal).await?.map(|(_, version)| version.text).unwrap_or_default();
+        let accepted = db::proposals::find_base_version(&self.db, proposal).await?.map_or_default(|(_, version)| version.text);
         run_cpu(accepted.len() + markdown.len(), move || page::build(&accepted, &markdown, text, &query)).await
     }
 }

@@ -93,7 +93,7 @@ impl Handle<DescribeDesign> for Service {
         DescribeDesign { team, number }: DescribeDesign,
     ) -> Result<(DesignPage, Vec<InvisibleCharacters>)> {
         let page = self.handle(caller, GetDesign { team, number }).await?;
-        let text = db::versions::find_by_number(&self.db, page.id, page.version).await?.map(|version| version.text).unwrap_or_default();
+        let text = db::versions::find_by_number(&self.db, page.id, page.version).await?.map_or_default(|version| version.text);
         let title = page.title.clone();
         Ok((page, run_cpu(text.len(), move || invisible::list(&title, &text)).await?))
     }

@@ -60,7 +60,7 @@ impl Service {
     async fn text_to_index(&self, design: DesignId, source: &IndexSource) -> Result<Option<(String, Option<LivePosition>)>> {
         let Some(document) = source.open else {
             let accepted = db::versions::find_latest(&self.db, design).await?;
-            return Ok(Some((accepted.map(|version| version.text).unwrap_or_default(), None)));
+            return Ok(Some((accepted.map_or_default(|version| version.text), None)));
         };
         match self.rooms.read(document).await {
             Ok(live) => Ok(Some((live.text, Some((document, live.seq))))),
@@ -107,7 +107,7 @@ impl Service {
 
     /// Returns the designs that the accepted text refers to.
     async fn accepted_references(&self, design: DesignId) -> Result<Vec<i32>> {
-        let text = db::versions::find_latest(&self.db, design).await?.map(|version| version.text).unwrap_or_default();
+        let text = db::versions::find_latest(&self.db, design).await?.map_or_default(|version| version.text);
         run_cpu(text.len(), move || referenced_designs(&text)).await
     }
 }

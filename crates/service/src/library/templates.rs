@@ -37,7 +37,7 @@ impl Handle<ListTeamTemplates> for Service {
         let team = self.authorize_team(caller, &team, Permission::Read).await?.team;
         let all = list(&mut *self.db.acquire().await?, team).await?;
         let summary = |TemplateText { key, name, text, checklist, built_in, .. }| TemplateSummary {
-            about: sample::templates::find(&key).map(|one| one.description.to_owned()).unwrap_or_default(),
+            about: sample::templates::find(&key).map_or_default(|one| one.description.to_owned()),
             sections: preview::main_sections(&text),
             key,
             name,
@@ -105,7 +105,7 @@ fn is_same_name(one: &str, other: &str) -> bool {
 }
 
 fn from_row(TemplateRow { id, name, text, checklist, .. }: TemplateRow) -> TemplateText {
-    let edition = archive::hash([name.as_str(), &text, &checklist.map(String::from).unwrap_or_default()].join("\0"));
+    let edition = archive::hash([name.as_str(), &text, &checklist.map_or_default(String::from)].join("\0"));
     TemplateText { key: id.to_string(), name, text, checklist, built_in: false, edition }
 }
 

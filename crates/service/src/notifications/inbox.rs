@@ -175,7 +175,7 @@ pub(crate) fn inbox_item(entry: InboxRow) -> InboxItem {
 /// Converts a proposal of the caller's that is waiting for reviews.
 fn waiting_item(row: WaitingProposal, caller: &Caller) -> InboxItem {
     let mine = Person { id: Some(caller.account), name: caller.name.clone(), via: None };
-    let people = row.people.map(|people| people.0).unwrap_or_default();
+    let people = row.people.map_or_default(|people| people.0);
     let (who, what) = describe_awaited(&people, &mine, row.revision);
     InboxItem {
         id: None,

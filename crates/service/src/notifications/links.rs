@@ -46,13 +46,13 @@ impl Links {
 
     /// Returns the page of a design, or of one of its proposals. Programs keep the result, so it names a first proposal too.
     pub fn design(&self, team: &str, design: i32, proposal: Option<i32>) -> String {
-        let proposal = proposal.map(|number| format!("/proposals/{number}")).unwrap_or_default();
+        let proposal = proposal.map_or_default(|number| format!("/proposals/{number}"));
         self.page(&format!("/teams/{team}/designs/{design}{proposal}"))
     }
 
     /// Returns the absolute URL of a path.
     pub fn page(&self, path: &str) -> String {
-        let base = self.0.as_ref().map(ToString::to_string).unwrap_or_default();
+        let base = self.0.as_ref().map_or_default(ToString::to_string);
         format!("{base}{path}")
     }
 

@@ -60,7 +60,7 @@ impl Handle<GetDecision> for Service {
         let texts = before.iter().map(|before| before.text.as_str()).chain([row.text.as_str()]);
         let mut targets = self.find_design_targets(grant, references_in(texts)).await?;
         (targets.old_pictures, targets.pictures) =
-            (before.as_ref().map(|before| before.pictures.0.clone()).unwrap_or_default(), row.pictures.clone());
+            (before.as_ref().map_or_default(|before| before.pictures.0.clone()), row.pictures.clone());
         let architecture = architecture_changes(before.as_ref().map_or("", |before| &before.text), &row.text).await?;
         let changes = match before {
             Some(before) => Some(text_changes(before.text, row.text.clone(), targets.clone()).await?),

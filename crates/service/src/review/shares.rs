@@ -196,14 +196,14 @@ fn describe(row: &ShareRow, may_ask_again: bool, mail: Option<Delivery>, now: Of
         None => String::new(),
     };
     let mail = mail.filter(|_| row.works);
-    let state = mail.filter(|mail| mail.problem().is_none()).map(|mail| format!(" · {}", mail.label())).unwrap_or_default();
-    let problem = mail.and_then(Delivery::problem).map(|problem| format!(". {problem}")).unwrap_or_default();
+    let state = mail.filter(|mail| mail.problem().is_none()).map_or_default(|mail| format!(" · {}", mail.label()));
+    let problem = mail.and_then(Delivery::problem).map_or_default(|problem| format!(". {problem}"));
     Share {
         id: row.id,
         summary: format!("{who} {what} revision {}{problem}", row.revision),
         status: format!("Shared by {}{state}{end}", row.by_name),
         is_answered: row.answer.is_some(),
-        answer: row.answer.as_ref().map(|(_, words)| words.clone()).unwrap_or_default(),
+        answer: row.answer.as_ref().map_or_default(|(_, words)| words.clone()),
         expires: row.works.then_some(row.expires),
         again: row.guest.as_ref().filter(|_| may_ask_again).map(|guest| (row.kind, guest.name.clone(), guest.email.clone())),
     }

@@ -89,7 +89,7 @@ impl Claims {
             Some(Value::Object(roles)) if claim.starts_with("urn:zitadel:") => {
                 return (roles.keys().filter_map(|role| clean(&role.as_str().into())).collect(), true);
             }
-            other => other.map(std::slice::from_ref).unwrap_or_default(),
+            other => other.map_or_default(std::slice::from_ref),
         };
         let groups = values.iter().filter_map(clean).map(|group| group.strip_prefix('/').unwrap_or(&group).to_owned());
         (groups.collect(), values.iter().all(Value::is_string))

@@ -73,7 +73,7 @@ pub fn describe(document: &mut Value) {
         let schema = json!({ "type": "string", "minLength": 1, "maxLength": 255 });
         let header = json!({ "name": HEADER, "in": "header", "required": false, "description": description, "schema": schema });
         operation["parameters"].as_array_mut().expect("it has a path parameter").push(header);
-        let others = operation["responses"]["409"]["description"].as_str().map(|codes| format!("{codes}; ")).unwrap_or_default();
+        let others = operation["responses"]["409"]["description"].as_str().map_or_default(|codes| format!("{codes}; "));
         operation["responses"]["409"] = json!(problem_responses(&[("409", "")])["409"]);
         operation["responses"]["409"]["description"] =
             format!("{others}`key-in-use`: the first request with this key has not ended").into();

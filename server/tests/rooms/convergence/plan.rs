@@ -1,7 +1,7 @@
 //! The plan of a history: all random choices as data that can be saved, replayed and minimised.
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde::{Deserialize, Serialize};
 
 /// The number of accounts that can usually write. The next account only ever reads.

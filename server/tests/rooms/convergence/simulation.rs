@@ -8,7 +8,7 @@ use bus::{Bus, Hint, NatsLink, SubjectPrefix};
 use model::account::Caller;
 use platform::clock::Clock;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use rooms::{Limits, Rooms, log};
 use sqlx::PgPool;
 use testkit::outlet::room_channel;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use tokio::net::TcpStream;
 use tokio::task::JoinHandle;
 

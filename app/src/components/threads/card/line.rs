@@ -19,7 +19,7 @@ pub fn first_words(thread: &Thread) -> String {
         Some((old, "")) => format!("Suggested removing “{old}”"),
         Some(("", new)) => format!("Suggested adding “{new}”"),
         Some((old, new)) => format!("Suggested “{new}” for “{old}”"),
-        None => thread.comments.first().map(plain_words).unwrap_or_default(),
+        None => thread.comments.first().map_or_default(plain_words),
     };
     truncate_quote(&text, LINE_CHARS)
 }

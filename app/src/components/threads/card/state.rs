@@ -110,7 +110,7 @@ impl<'a> CardSource<'a> {
                 point,
                 diff.filter(|_| point == PointState::ToCheck && thread.suggestion.is_none() && !thread.waits_for_reply()),
             ),
-            carried: diff.filter(|_| point != PointState::Settled).map(|diff| diff.carried.clone()).unwrap_or_default(),
+            carried: diff.filter(|_| point != PointState::Settled).map_or_default(|diff| diff.carried.clone()),
             user: self.user,
             failed_acts: acts.clone().filter(|act| act.failure.is_some()).count(),
             is_active,

@@ -33,8 +33,7 @@ pub(super) fn use_change_rows() -> Memo<Vec<ChangeRow>> {
 pub(super) fn ChangeRows(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let row = move |ChangeRow { heading, first, .. }| {
-        let unseen =
-            Memo::new(move |_| rows.read().iter().find(|row| row.first == first).map(|row| row.unseen.clone()).unwrap_or_default());
+        let unseen = Memo::new(move |_| rows.read().iter().find(|row| row.first == first).map_or_default(|row| row.unseen.clone()));
         let is_next = move || {
             let is_past_points = margin.active.get().is_none() && margin.listed.read().iter().all(|one| !one.state.is_pending());
             is_past_points && rows.read().iter().find(|row| !row.unseen.is_empty()).is_some_and(|row| row.first == first)

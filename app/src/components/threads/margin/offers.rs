@@ -23,7 +23,7 @@ pub struct Offers {
 
 impl Offers {
     pub fn list(&self, thread: ThreadId) -> Vec<OfferedChange> {
-        self.lists.read().iter().find(|(own, _)| *own == thread).map(|(_, list)| list.clone()).unwrap_or_default()
+        self.lists.read().iter().find(|(own, _)| *own == thread).map_or_default(|(_, list)| list.clone())
     }
 
     pub fn change_choice(&self, thread: ThreadId, change: impl FnOnce(&mut ChangeChoice)) {

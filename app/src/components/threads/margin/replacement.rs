@@ -49,7 +49,7 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
             keep((shown, event_target_value(&event), passage));
         }
     };
-    let text = move || replacement.get().map(|(_, typed, _)| typed).unwrap_or_default();
+    let text = move || replacement.get().map_or_default(|(_, typed, _)| typed);
     view! {
         <Show when=move || replacement.with(Option::is_some)>
             <textarea class="input" aria-label="Replace with" node_ref=field prop:value=text on:input=on_input on:keydown=submit_on_enter></textarea>

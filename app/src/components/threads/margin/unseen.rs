@@ -101,7 +101,7 @@ impl MarginState {
     }
 
     fn shown_changes(&self) -> Vec<TextChange> {
-        self.changes.all.get().filter(|(of, _)| *of == self.shown.get()).map(|(_, changes)| changes).unwrap_or_default()
+        self.changes.all.get().filter(|(of, _)| *of == self.shown.get()).map_or_default(|(_, changes)| changes)
     }
 
     /// A card counts only if it compares the same two texts as the page.

@@ -47,7 +47,7 @@ fn form(team: String, design: ImportedDesign) -> AnyView {
     let (call, address, state) = (Call::<CorrectImport>::new(), links::design(&team, number), RwSignal::new(current));
     // A draft and an accepted design have different pages.
     on_success(call.value().into(), move |()| drop(window().location().replace(&address)));
-    let (names, successor) = (design.authors.join("; "), design.successor.map(|number| number.to_string()).unwrap_or_default());
+    let (names, successor) = (design.authors.join("; "), design.successor.map_or_default(|number| number.to_string()));
     let [title, date, authors, successor] = [design.title, design.date.unwrap_or_default(), names.clone(), successor].map(RwSignal::new);
     let undo = CorrectImport { team: team.clone(), number, undo: true, ..CorrectImport::default() };
     let submit = move |event: SubmitEvent| {

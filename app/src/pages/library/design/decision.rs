@@ -55,7 +55,7 @@ pub(super) fn DecisionCard(
         Some(end) => (end, None),
         None => holding_view((&team, number), &decisions, lead, moved, changed),
     };
-    let (version, earlier) = (standing.version, standing.words.as_ref().map(|words| words.text.clone()).unwrap_or_default());
+    let (version, earlier) = (standing.version, standing.words.as_ref().map_or_default(|words| words.text.clone()));
     let correction_dialog = steps.correct.map(|open| view! { <CorrectionDialog open team=team.clone() number version earlier changed/> });
     let progress = (built_line(standing, steps), recheck_question(standing, steps, proposing));
     let amendments = (!decisions.amendments.is_empty()).then(|| amendment_list(&team, number, &decisions));

@@ -125,7 +125,7 @@ fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<Th
         mount_point.with_mounted(|text| text.set_threads(&json));
     });
     Effect::new(move || {
-        let id = open.get().map(|id| id.to_string()).unwrap_or_default();
+        let id = open.get().map_or_default(|id| id.to_string());
         mount_point.with_mounted(|text| {
             text.set_active_thread(&id);
             if !id.is_empty() {

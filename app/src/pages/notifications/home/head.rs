@@ -12,7 +12,7 @@ use crate::pages::links;
 #[component]
 pub(super) fn HomeHead(all_teams: Memo<bool>, dialog: NewDesign) -> impl IntoView {
     let session = expect_context::<Session>();
-    let new_design = move || Suspend::new(async move { new_design(dialog, session.me().await.map(|me| me.teams).unwrap_or_default()) });
+    let new_design = move || Suspend::new(async move { new_design(dialog, session.me().await.map_or_default(|me| me.teams)) });
     view! {
         <nav class="segments" aria-label="Whose work">
             <a href="/" aria-current=move || (!all_teams.get()).then_some("page")>"Mine"</a>

@@ -24,8 +24,8 @@ pub fn group(first: Memo<Page<SecurityEvent>>) -> AnyView {
 
 fn row(event: SecurityEvent) -> AnyView {
     let SecurityEvent { text, actor, address, at, .. } = event;
-    let actor = actor.map(|actor| format!(" · by {actor}")).unwrap_or_default();
-    let address = address.map(|address| format!(" · {address}")).unwrap_or_default();
+    let actor = actor.map_or_default(|actor| format!(" · by {actor}"));
+    let address = address.map_or_default(|address| format!(" · {address}"));
     let detail = view! { <Timestamp at/> {format!("{actor}{address}")} }.into_any();
     view! { <SettingItem label=text detail/> }.into_any()
 }

@@ -46,9 +46,9 @@ pub(super) async fn load(team: &Team) -> Result<General> {
 }
 
 async fn load_names(slug: String) -> Result<Names> {
-    let teams = backend::call(GetMe {}).await?.map(|me| me.teams).unwrap_or_default();
+    let teams = backend::call(GetMe {}).await?.map_or_default(|me| me.teams);
     let team = teams.into_iter().find(|team| team.slug == slug || team.former_slugs.contains(&slug));
-    let (team, prefix) = team.map(|team| (team.name, team.prefix)).unwrap_or_default();
+    let (team, prefix) = team.map_or_default(|team| (team.name, team.prefix));
     Ok(Names { team, prefix: prefix.unwrap_or_else(|| "D".into()) })
 }
 

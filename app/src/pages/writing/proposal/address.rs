@@ -86,7 +86,7 @@ pub(super) fn name_proposal(ctx: &ProposalPageContext, place: Memo<Option<Place>
         ctx.routing.serve(ctx.page.with_untracked(|page| page.number), is_design);
         let (path, rest) = if is_landing {
             let thread = query.with_untracked(|query| query.get("thread")).filter(|id| id.parse::<uuid::Uuid>().is_ok());
-            (ctx.view.get_untracked().path(), thread.map(|id| format!("thread={id}")).unwrap_or_default())
+            (ctx.view.get_untracked().path(), thread.map_or_default(|id| format!("thread={id}")))
         } else if proposal.is_some() == is_design {
             (view, search.get_untracked().trim_start_matches('?').to_owned())
         } else {

@@ -67,7 +67,7 @@ fn Share() -> impl IntoView {
 fn Breadcrumbs() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let design = ctx.page.with_untracked(|page| page.design_number);
-    let (team, prefix) = ctx.membership().map(|membership| (membership.name, membership.prefix)).unwrap_or_default();
+    let (team, prefix) = ctx.membership().map_or_default(|membership| (membership.name, membership.prefix));
     let (list, link) = ctx.team.with_value(|team| (links::designs(team), links::design(team, design)));
     let name = format!("{}-{design}", prefix.as_deref().unwrap_or("D"));
     let design = move || {

@@ -38,7 +38,7 @@ pub(super) fn Checks() -> impl IntoView {
 /// Returns a part of the board as a memo, so that text typed into a form survives changes of the other parts.
 fn part<T: Default + PartialEq + Send + Sync + 'static>(pick: fn(&ReviewBoard) -> T) -> Memo<T> {
     let board = use_board();
-    Memo::new(move |_| board.with(|board| board.as_ref().map(pick).unwrap_or_default()))
+    Memo::new(move |_| board.with(|board| board.as_ref().map_or_default(pick)))
 }
 
 #[component]

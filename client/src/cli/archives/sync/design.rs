@@ -46,7 +46,7 @@ impl Run<'_> {
         if let Some(row) = row {
             versions::find_removed(self.sender.api, &mut versions, row).await;
         }
-        let lineage = row.map(|row| self.trace(row, source, &versions)).unwrap_or_default();
+        let lineage = row.map_or_default(|row| self.trace(row, source, &versions));
         let (held, mut sent) = (lineage.held.0, lineage.sent.as_ref().and(source).map(|source| (source.version, source.proposal)));
         if let Some(row) = row.filter(|_| !lineage.is_changed && lineage.undone.is_some()) {
             self.take_back(design, row, &lineage, &versions).await?;

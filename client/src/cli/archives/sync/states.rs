@@ -50,7 +50,7 @@ impl Run<'_> {
         let mut lines = String::new();
         for (design, path) in designs.iter().filter(|(design, _)| !design.restricted) {
             if let Some(state) = design.ties.ended.as_ref().filter(|_| self.facts(path).is_some_and(|facts| facts.successor.is_none())) {
-                let by = design.ties.successor.map(|number| format!(" by {}", link(number))).unwrap_or_default();
+                let by = design.ties.successor.map_or_default(|number| format!(" by {}", link(number)));
                 let _ = writeln!(lines, "- {} is {state}{by}.", link(design.number));
             }
         }

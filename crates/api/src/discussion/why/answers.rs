@@ -84,7 +84,7 @@ impl From<HistoryEntry> for PassageEvent {
             outdated: is_outdated,
             thread: thread.as_ref().map(|thread| thread.id.0),
             quote: thread.as_ref().map(|thread| thread.quote.clone()),
-            comments: thread.map(|thread| all(thread.comments)).unwrap_or_default(),
+            comments: thread.map_or_default(|thread| all(thread.comments)),
         }
     }
 }

@@ -76,7 +76,7 @@ impl SummaryRow {
             current: self.current.map(|Json(current)| current.into()),
             closed_as: standing.closed_as,
             owner: person(self.owner, self.owner_name),
-            reviewers: self.reviewers.map(|Json(reviewer)| reviewer.into_iter().map(Into::into).collect()).unwrap_or_default(),
+            reviewers: self.reviewers.map_or_default(|Json(reviewer)| reviewer.into_iter().map(Into::into).collect()),
             open_threads: u32::try_from(self.open_threads).unwrap_or(u32::MAX),
             labels: self.labels,
             archived: standing.archived,

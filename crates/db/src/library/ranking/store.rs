@@ -38,7 +38,7 @@ pub struct DesignEntry {
 pub async fn upsert_design(db: &mut Writer, design: &DesignSource, entry: &DesignEntry) -> sqlx::Result<()> {
     let old = sqlx::query!("select stems, digests from search_texts where design = $1 for update", design.id.0);
     let old = old.fetch_optional(&mut **db).await?;
-    let mut outdated: HashMap<String, i64> = old.map(|old| old.stems.into_iter().zip(old.digests).collect()).unwrap_or_default();
+    let mut outdated: HashMap<String, i64> = old.map_or_default(|old| old.stems.into_iter().zip(old.digests).collect());
     let (kept, new): (Vec<&Term>, Vec<&Term>) = entry.terms.iter().partition(|term| outdated.get(&term.stem) == Some(&term.digest()));
     for term in kept {
         outdated.remove(&term.stem);

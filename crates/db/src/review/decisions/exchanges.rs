@@ -83,7 +83,7 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
     .await?;
     let conclusions = rows.into_iter().map(|row| {
         let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
-        Ok((ThreadId(row.thread), outcome.map(|outcome| outcome.with_body(&body)).unwrap_or_default()))
+        Ok((ThreadId(row.thread), outcome.map_or_default(|outcome| outcome.with_body(&body))))
     });
     conclusions.collect()
 }

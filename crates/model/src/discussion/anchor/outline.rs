@@ -50,7 +50,7 @@ impl Outline {
     /// A heading's number is left out, because it changes when sections move.
     fn add_section(&mut self, level: usize, name: &str, heading: Range<usize>) {
         let name = &name[name.find(char::is_alphabetic).unwrap_or(0)..];
-        let mut path = self.sections.last().map(|section| section.path.clone()).unwrap_or_default();
+        let mut path = self.sections.last().map_or_default(|section| section.path.clone());
         path.retain(|(above, _)| *above < level);
         path.push((level, hash(name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).map(u32::from))));
         self.sections.push(Section { heading, path });

@@ -126,7 +126,7 @@ impl IndexedText<'_> {
 /// Returns the byte offsets of `needle`. Overlapping ones count, because they are ambiguous too.
 pub(super) fn occurrences(text: &str, needle: &str, within: Range<usize>) -> impl Iterator<Item = usize> {
     let (finder, bytes) = (Finder::new(needle), text.as_bytes());
-    let (mut from, end) = (Some(within.start).filter(|_| !needle.is_empty()), within.end);
+    let (mut from, end) = ((!needle.is_empty()).then_some(within.start), within.end);
     std::iter::from_fn(move || {
         let start = from.take()?;
         let at = start + finder.find(bytes.get(start..end)?)?;

@@ -51,7 +51,7 @@ impl Outgoing {
             draft: first.draft,
             kind,
             anchor: on.map_or(Anchor::Whole, anchor),
-            quote: on.map(|on| on.quote.clone()).unwrap_or_default(),
+            quote: on.map_or_default(|on| on.quote.clone()),
             revision: None,
             resolved: None,
             answered: None,

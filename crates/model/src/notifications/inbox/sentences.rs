@@ -17,7 +17,7 @@ impl InboxDetail {
     /// Returns the sentence that follows the actor's name.
     pub fn sentence(&self, reason: InboxReason) -> String {
         let revision = self.revision.map_or_else(|| "it".into(), |number| format!("revision {number}"));
-        let architecture = self.architecture.as_ref().map(|changes| format!(" (architecture: {changes})")).unwrap_or_default();
+        let architecture = self.architecture.as_ref().map_or_default(|changes| format!(" (architecture: {changes})"));
         match (reason, self.verdict) {
             (InboxReason::ReviewRequested, _) if self.nudged => format!("nudged you to review {revision}"),
             (InboxReason::Nudged, _) if self.handed.is_some() => "handed this over to you".into(),
@@ -27,8 +27,7 @@ impl InboxDetail {
             (InboxReason::FollowUp, _) => self.describe_follow_up(),
             (InboxReason::Recheck, _) => format!("asks whether this design still holds. Its re-check {}", self.describe_date()),
             (InboxReason::ReviewRequested, _) => {
-                let answered =
-                    self.answers.filter(|count| *count > 0).map(|count| describe_answers(count, "your") + " and ").unwrap_or_default();
+                let answered = self.answers.filter(|count| *count > 0).map_or_default(|count| describe_answers(count, "your") + " and ");
                 match (self.due.as_deref().map(say_stored_date), self.reminder) {
                     (Some(due), Some(Reminder::Soon)) => format!("is waiting for your review of {revision}, due on {due}"),
                     (Some(due), Some(Reminder::Passed)) => format!("is waiting for your review of {revision}, which was due on {due}"),
@@ -153,7 +152,7 @@ impl InboxDetail {
         if self.reminder.is_some() {
             return format!("reminds you of a follow-up that {}: “{words}”", self.describe_date());
         }
-        let due = self.due.as_deref().map(|due| format!(", due on {}", say_stored_date(due))).unwrap_or_default();
+        let due = self.due.as_deref().map_or_default(|due| format!(", due on {}", say_stored_date(due)));
         format!("gave you a follow-up{due}: “{words}”")
     }
 

@@ -85,11 +85,7 @@ impl Summary {
     /// Returns "Summary by Mira" or "Summary by Mira, confirmed by Noor".
     pub fn credit(&self) -> String {
         let other = self.confirmed_by.as_ref().filter(|other| **other != self.by);
-        format!(
-            "Summary by {}{}",
-            self.by.signature(),
-            other.map(|other| format!(", confirmed by {}", other.signature())).unwrap_or_default()
-        )
+        format!("Summary by {}{}", self.by.signature(), other.map_or_default(|other| format!(", confirmed by {}", other.signature())))
     }
 }
 

@@ -16,7 +16,7 @@ impl StepFacts {
         let names = turn.people.iter().take(MAX_NAMED).map(|person| person.name.clone()).collect();
         let names = join_with_others(names, turn.people.len().saturating_sub(MAX_NAMED) + unlisted);
         let group = self.awaited_for.as_ref().filter(|_| turn.step == Step::Review && turn.people == self.awaited);
-        let group = group.map(|group| format!(" for @{group}")).unwrap_or_default();
+        let group = group.map_or_default(|group| format!(" for @{group}"));
         format!("Waiting for {} to {action}{group}", if names.is_empty() { "an editor" } else { &names })
     }
 

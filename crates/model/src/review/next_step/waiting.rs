@@ -42,7 +42,7 @@ impl StepFacts {
         let approved = || self.judged_by(Verdict::Approve).map(|who| format!("Approved by {who}"));
         let requested = || self.judged_by(Verdict::RequestChanges).map(|who| format!("Changes requested by {who}"));
         let awaited = || {
-            let due = due.map(|due| format!(", {}due {}", if due < today { "was " } else { "" }, say_day(due, today))).unwrap_or_default();
+            let due = due.map_or_default(|due| format!(", {}due {}", if due < today { "was " } else { "" }, say_day(due, today)));
             let invited = self.invited_reviewers();
             first_names(self.awaited.iter().filter(|one| !self.authors.contains(one)).chain(&invited), self.more_awaited)
                 .map(|who| format!("Waiting for {who}{due}"))
@@ -70,7 +70,7 @@ impl StepFacts {
         let blocking: usize = self.points.iter().filter(|points| points.is_blocking).map(|points| points.count).sum();
         let has_other_authors = self.points.iter().any(|points| points.by.is_none());
         let who = first_names(self.points.iter().filter_map(|points| points.by.as_ref()), 0).filter(|_| !has_other_authors);
-        let from = who.map(|who| format!(" from {who}")).unwrap_or_default();
+        let from = who.map_or_default(|who| format!(" from {who}"));
         Some(match (all, blocking) {
             (0, _) => return None,
             (1, 0) => format!("1 comment{from}"),

@@ -4,8 +4,8 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, Mutex, OnceLock};
 
 use http::{Request, Response};
+use rustls::RootCertStore;
 use rustls::pki_types::PrivatePkcs8KeyDer;
-use rustls::{ClientConfig, RootCertStore, ServerConfig};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
@@ -60,9 +60,9 @@ pub fn client(allow: &str, proxy: Option<&TcpListener>) -> (Guarded, TlsAcceptor
     let issued = rcgen::generate_simple_self_signed(["chat.test".to_owned()]).unwrap();
     let mut roots = RootCertStore::empty();
     roots.add(issued.cert.der().clone()).unwrap();
-    let certificates = Outgoing(OnceLock::from(Ok(ClientConfig::builder().with_root_certificates(roots).with_no_client_auth())));
+    let certificates = Outgoing(OnceLock::from(Ok(crate::tls::client().with_root_certificates(roots).with_no_client_auth())));
     let key = PrivatePkcs8KeyDer::from(issued.signing_key.serialize_der());
-    let server = ServerConfig::builder().with_no_client_auth().with_single_cert(vec![issued.cert.der().clone()], key.into()).unwrap();
+    let server = crate::tls::server().with_no_client_auth().with_single_cert(vec![issued.cert.der().clone()], key.into()).unwrap();
     let proxy = proxy.map(|proxy| format!("ada:hunter2@{}", proxy.local_addr().unwrap()).parse().unwrap());
     let client = Guarded::new(allow.split_whitespace().map(|entry| entry.parse().unwrap()).collect(), proxy);
     (Guarded { certificates, ..client }, TlsAcceptor::from(Arc::new(server)))

@@ -15,7 +15,7 @@ pub fn of(blocks: &[&Block<'_>], headings: &[&Block<'_>]) -> String {
 }
 
 fn sections(headings: &[&Block<'_>]) -> String {
-    let name = |heading: &&Block<'_>| heading.section().map(|section| emoji::in_words(&section.name)).unwrap_or_default();
+    let name = |heading: &&Block<'_>| heading.section().map_or_default(|section| emoji::in_words(&section.name));
     let names: Vec<String> = headings.iter().take(MAX_NAMED).map(name).filter(|name| !name.is_empty()).collect();
     let count = if headings.len() == 1 { "1 unchanged section".into() } else { format!("{} unchanged sections", headings.len()) };
     match headings.len() - names.len() {

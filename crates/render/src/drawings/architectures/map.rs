@@ -85,7 +85,7 @@ impl TeamModels {
         let matches = exactly.unwrap_or_else(|| matching(&joined.model, search));
         let simulation = Simulation::run(&joined.model, &query.without.names());
         let map = Map { team: self, query, systems: Systems::new(&self.accepted, &joined), joined, simulation };
-        let selected = if let [only] = matches[..] { Some(only).filter(|_| !search.is_empty()) } else { None };
+        let selected = if let [only] = matches[..] { (!search.is_empty()).then_some(only) } else { None };
         let mut view = selected.map_or_else(|| map.overview(search, matches.clone()), |only| map.component_map(only));
         map.add_rehearsal(&mut view, selected);
         map.add_namesakes(&mut view, &matches);

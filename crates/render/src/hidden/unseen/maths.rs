@@ -18,10 +18,11 @@ const COVERED: &str = "Parts of this formula may cover each other";
 const INCOMPLETE: &str = "This formula may not show all of its source";
 
 /// The commands that can hide something, with what a reviewer is told. The colours with a capital letter are KaTeX's palette.
-static HIDING: LazyLock<[(Regex, &str); 5]> = LazyLock::new(|| {
+static HIDING: LazyLock<[(Regex, &str); 6]> = LazyLock::new(|| {
     [
         ("[hv]?phantom", "Part of this formula is invisible"),
         ("tiny | sixptsize", "Part of this formula is too small to read"),
+        ("(?:math)?reflectbox", "Part of this formula is mirrored"),
         ("(?:math)?[lrc]lap | smash | tmspace", COVERED),
         ("f?colorbox | (?:blue|teal|green|gold|red|maroon|purple|mint|gray)[A-I] | kaBlue", FAINT),
         (

@@ -1,7 +1,7 @@
 //! Edits to different paragraphs of whole designs.
 
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use render::merge_texts;
 use testkit::whole_designs;
 

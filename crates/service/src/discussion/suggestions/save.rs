@@ -35,7 +35,7 @@ pub(super) fn new_thread<'e>(change: &Change, context: &ProposalContext, id: Thr
     let EditRow { range, passage, .. } = edits.first()?;
     let ProposalContext { team, design, proposal, .. } = *context;
     // There is no quote only in an empty text; the thread is then about the whole.
-    let range = Some(range).filter(|_| !passage.quote.is_empty());
+    let range = (!passage.quote.is_empty()).then_some(range);
     Some(NewThreadRow {
         id,
         team,
@@ -90,7 +90,7 @@ impl Service {
                 (_, Some(edits)) if is_draft => drafts::save_draft(&mut change, &context, thread, 1, edits).await?,
                 (state, Some(edits)) => {
                     save_published(&mut change, &context, thread, state.is_some(), edits).await?;
-                    started = started.or(Some(thread).filter(|_| !edits.is_empty()));
+                    started = started.or((!edits.is_empty()).then_some(thread));
                     SuggestionSaveResult::Kept
                 }
             });

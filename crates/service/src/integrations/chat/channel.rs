@@ -80,6 +80,6 @@ fn describe_wait(News { awaited, due, today, .. }: &News) -> String {
     let mut names = awaited.clone();
     names.sort_by_key(|name| (name.starts_with('@'), name.to_lowercase()));
     names.truncate(MAX_NAMED);
-    let until = due.map(|due| format!(" until {}", say_day(due, *today))).unwrap_or_default();
+    let until = due.map_or_default(|due| format!(" until {}", say_day(due, *today)));
     format!(" It waits for {}{until}.", join_with_others(names, awaited.len().saturating_sub(MAX_NAMED)))
 }

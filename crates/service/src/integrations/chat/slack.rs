@@ -14,7 +14,7 @@ const NOT_FOUND: &str = "Slack has no active account with this person’s e-mail
 
 /// Rich text is shown as it is, so nothing in the blocks needs escaping. `text` is parsed, and appears only in notifications.
 pub(super) fn payload(message: &[Paragraph]) -> Value {
-    let preview = message.first().map(|first| defuse(&format!("{}: {}", first.heading, first.text))).unwrap_or_default();
+    let preview = message.first().map_or_default(|first| defuse(&format!("{}: {}", first.heading, first.text)));
     let text = preview.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     let blocks: Vec<Value> = message.iter().map(block).collect();
     json!({ "text": text, "mrkdwn": false, "blocks": blocks, "unfurl_links": false, "unfurl_media": false })

@@ -92,7 +92,7 @@ fn request(host: &Opened, url: &str, body: Option<&Value>) -> http::Result<Reque
         .header(AUTHORIZATION, format!("{scheme} {}", host.secrets.token))
         .header(ACCEPT, if host.row.kind == Github { "application/vnd.github+json" } else { "application/json" })
         .header(CONTENT_TYPE, "application/json")
-        .body(body.map(|body| body.to_string().into_bytes()).unwrap_or_default())
+        .body(body.map_or_default(|body| body.to_string().into_bytes()))
 }
 
 fn redirect_within(api: &str, answer: &Answer) -> Option<Url> {

@@ -51,7 +51,7 @@ impl Handle<AddSequenceFlow> for Service {
 /// Analyses the text as it would be with the diagram's flow, so that what its blocks state counts. The diagram may not be saved yet.
 fn analyse(markdown: &str, source: &str, choice: Option<&SequenceChoice>) -> Result<SequenceAnalysis> {
     let end = find_diagram(markdown, source).map(|place| place.end);
-    let choice = choice.map(|one| Choice { flow: &one.flow, separate: Some(one.separate.as_slice()) }).unwrap_or_default();
+    let choice = choice.map_or_default(|one| Choice { flow: &one.flow, separate: Some(one.separate.as_slice()) });
     let Conversion { block, left_out, title, candidates, .. } = convert_in(markdown, source, choice)?;
     let offer = |Candidate { id, title, can_fail, is_in_model }| SequenceParticipant { id, title, can_fail, is_in_model };
     let (before, after) = markdown.split_at(end.unwrap_or(0));

@@ -97,7 +97,7 @@ impl Service {
     async fn export_rest(&self, grant: Grant, only: Option<i32>, from: &str) -> Result<ExportedFiles> {
         let (reader, mut items) = ((grant.team, grant.account), Vec::new());
         let kept = db::kept_files::list(&self.db, reader, only, from, PAGE_KEPT_FILES + 1).await?;
-        let following = kept.last().map(|file| format!("/{}", file.path)).unwrap_or_default();
+        let following = kept.last().map_or_default(|file| format!("/{}", file.path));
         let (kept, next) = keyset::page(kept, PAGE_KEPT_FILES, |_| following.clone());
         for file in kept {
             add_text(&mut items, &file.path, &file.text, &file.pictures);

@@ -65,7 +65,7 @@ impl Handle<ImportFile> for Service {
         let sent = SentFile {
             commit: import.commit.as_deref(),
             fingerprint: &import.fingerprint,
-            text: Some(&*arrival.file.text).filter(|_| !import.state.has_accepted_text()),
+            text: (!import.state.has_accepted_text()).then_some(&*arrival.file.text),
             pictures: &arrival.pictures,
             proposal: Some(arrival.proposal),
             version: None,

@@ -91,7 +91,7 @@ impl Service {
     async fn open_proposal(&self, grant: Grant, file: &FileChange) -> Result<Updated> {
         let version = db::designs::find(&self.db, file.design).await?.map(|design| design.version);
         let accepted = db::versions::find_by_number(&self.db, file.design, version.unwrap_or_default()).await?;
-        let accepted = accepted.map(|accepted| accepted.pictures.0).unwrap_or_default();
+        let accepted = accepted.map_or_default(|accepted| accepted.pictures.0);
         let draft = ProposalDraft {
             title: &format!("Changes to {}", model::file_path::name(&file.source.path)).chars().take(200).collect::<String>(),
             why: &file.describe(),
@@ -177,7 +177,7 @@ impl FileChange {
 
     fn describe(&self) -> String {
         let names = &self.authors.names;
-        let commit = self.request.commit.as_deref().map(|id| format!(", up to commit {}", &id[..id.len().min(10)])).unwrap_or_default();
+        let commit = self.request.commit.as_deref().map_or_default(|id| format!(", up to commit {}", &id[..id.len().min(10)]));
         let by = join_with_others(names.iter().take(10).cloned().collect(), names.len().saturating_sub(10));
         format!("{FROM_FILE}{}{commit}{}{by}.", self.source.path, if names.is_empty() { "" } else { ", by " })
     }

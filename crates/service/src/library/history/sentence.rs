@@ -11,7 +11,7 @@ impl Event {
     /// The words after the actor's name. `proposal` is the title of the proposal that it happened to, if that needs naming.
     pub fn sentence(&self, proposal: Option<&str>) -> String {
         let it = proposal.map_or_else(|| "it".to_owned(), |title| format!("“{}”", spell_out(title)));
-        let of = proposal.map(|_| format!(" of {it}")).unwrap_or_default();
+        let of = proposal.map_or_default(|_| format!(" of {it}"));
         match self {
             Self::Created { template } if template.is_empty() => "created it".into(),
             Self::Created { template } => format!("created it from the template “{template}”"),
@@ -84,7 +84,7 @@ fn describe_version(version: i32, built: Option<bool>) -> String {
 
 fn describe_state(state: DesignState, successor: Option<i32>, reason: &str) -> String {
     let state = if state == DesignState::Proposed { "draft" } else { state.as_str() };
-    let successor = successor.map(|number| format!(" by D-{number}")).unwrap_or_default();
+    let successor = successor.map_or_default(|number| format!(" by D-{number}"));
     format!("marked it as {state}{successor}{}{reason}", if reason.is_empty() { "" } else { ": " })
 }
 

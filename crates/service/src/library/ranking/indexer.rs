@@ -75,7 +75,7 @@ impl Service {
 async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<(Vec<(TextPlace, String)>, String)> {
     let accepted = db::versions::find_latest(&mut *db, design.id).await?;
     let open = db::search::find_source(&mut *db, design.id).await?.and_then(|source| source.open);
-    let mut latest = accepted.as_ref().map(|version| version.text.clone()).unwrap_or_default();
+    let mut latest = accepted.as_ref().map_or_default(|version| version.text.clone());
     let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();
     for proposal in db::ranking::list_proposals(&mut *db, design.id, MAX_PROPOSALS).await? {
         let place = if proposal.is_closed { TextPlace::ClosedProposal(proposal.number) } else { TextPlace::Proposal(proposal.number) };

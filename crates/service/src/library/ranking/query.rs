@@ -141,7 +141,7 @@ fn neighbours(group: &[Token], place: usize) -> i32 {
 /// Groups the tokens that belong together, each group with whether it is in quotation marks. An unclosed mark quotes nothing.
 fn group(typed: &str) -> Vec<(Vec<Token>, bool)> {
     let marks: Vec<usize> = typed.match_indices(QUOTATION_MARKS).map(|(at, _)| at).collect();
-    let quotation = |token: &Token| marks.chunks_exact(2).position(|pair| (pair[0]..pair[1]).contains(&token.range.start));
+    let quotation = |token: &Token| marks.as_chunks().0.iter().position(|&[open, close]| (open..close).contains(&token.range.start));
     let mut groups: Vec<(Vec<Token>, bool)> = Vec::new();
     for range in tokens::split(typed) {
         let (word, previous) = (&typed[range.clone()], groups.last().and_then(|(tokens, _)| tokens.last()));

@@ -125,7 +125,7 @@ fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64])
             if let Some(line) = marker.find(line, false) {
                 found = found.and(line.found);
                 let above = heading.as_ref().filter(|_| kind != LineKind::Heading);
-                let weight = weigh(kind, line.found, above.map(|above| above.found).unwrap_or_default(), weights);
+                let weight = weigh(kind, line.found, above.map_or_default(|above| above.found), weights);
                 // Of equals the first stays, so the accepted text comes before a proposal's.
                 if weight > best && !(is_title && line.found == title.found) {
                     let next = lines.peek().filter(|(next, _)| kind == LineKind::Heading && *next == LineKind::Prose);

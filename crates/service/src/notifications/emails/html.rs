@@ -65,7 +65,7 @@ pub(super) fn write(messages: &[Message], reason: &str, links: &[Span]) -> Strin
 
 fn card(Message { context, headline, lead, action, link, sections, .. }: &Message) -> String {
     let [context, headline, link] = [context, headline, link].map(|words| text(words));
-    let lead = lead.as_ref().map(|lead| format!(r#"<p style="margin:6px 0 0">{}</p>"#, text(lead))).unwrap_or_default();
+    let lead = lead.as_ref().map_or_default(|lead| format!(r#"<p style="margin:6px 0 0">{}</p>"#, text(lead)));
     let sections: String = sections.iter().map(|lines| section(lines)).collect();
     format!(
         r#"<tr><td class="card" style="{FONT};{CARD}">

@@ -150,7 +150,7 @@ impl Listed<'_> {
         if turn.detail.question.is_some() {
             return self.add_question(row, turn);
         }
-        let (reason, note) = (turn.reason, turn.note.as_deref().map(|note| format!(": “{}” ·", quote(note))).unwrap_or_default());
+        let (reason, note) = (turn.reason, turn.note.as_deref().map_or_default(|note| format!(": “{}” ·", quote(note))));
         let reviews = news::sum_up(&turn, self.facts.as_ref());
         if turn.detail.look {
             // An accepted design may have been renamed since its first proposal.
@@ -187,7 +187,7 @@ impl Listed<'_> {
 
     /// The row is about the design, although the question is kept with one of its merged proposals.
     fn add_question(&self, row: &mut HomeRow, turn: InboxRow) {
-        let words = turn.note.as_deref().map(|words| format!(": “{}”", quote(words))).unwrap_or_default();
+        let words = turn.note.as_deref().map_or_default(|words| format!(": “{}”", quote(words)));
         let InboxItem { who, what, title, link, at, .. } = inbox_item(turn);
         row.sentence = format!("{} {what}{words}{}", who.name, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
         (row.turn, row.at, row.by, row.title, row.link) = (true, at, who, title, link);

@@ -55,7 +55,7 @@ impl News {
         let first @ InboxRow { team, design, title, detail, .. } = &self.rows[0];
         let is_in_review =
             detail.within != Some(MentionContext::State) && detail.question.is_none() && first.reason != InboxReason::Recheck;
-        let revision = self.subject.revision.filter(|_| is_in_review).map(|number| format!(" · revision {number}")).unwrap_or_default();
+        let revision = self.subject.revision.filter(|_| is_in_review).map_or_default(|number| format!(" · revision {number}"));
         let headline = self.sentence(first);
         let says_more = |row: &&InboxRow| row.reason != InboxReason::Reply || row.detail.handed.is_some() || !self.is_quoted(row);
         let others = other_news(self.rows.iter().filter(says_more).map(|row| (self.sentence(row), row)), &headline, links);

@@ -57,7 +57,7 @@ impl Service {
         // Only the fields' names, because a typed name would outlast that person's erasure.
         let fields = filter.fields().map(|(name, _)| name).collect::<Vec<_>>().join(", ");
         let detail = if fields.is_empty() { "all".to_owned() } else { format!("filtered by {fields}") };
-        self.log_event(caller.map(Actor::from).unwrap_or_default(), Action::EventsExported, None, &detail).await?;
+        self.log_event(caller.map_or_default(Actor::from), Action::EventsExported, None, &detail).await?;
         let batches = stream::try_unfold((self.db.clone(), query, None), |(pool, query, after)| async move {
             let rows = db::security_events::list(&pool, &query, after, EXPORT_BATCH.into()).await?;
             let Some(last) = rows.last().map(|row| (row.at, row.id)) else { return Result::Ok(None) };

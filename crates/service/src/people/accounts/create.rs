@@ -108,7 +108,7 @@ impl Service {
         if !form.code.trim().is_empty() {
             return self.check_code(&id, &form.code, actor).await.map(drop);
         }
-        let problem = self.find_code_problem(&id).await?.map(|problem| format!("{problem} ")).unwrap_or_default();
+        let problem = self.find_code_problem(&id).await?.map_or_default(|problem| format!("{problem} "));
         self.mail_code(&id, &Challenge::SignUp, email, "create your Quorum account").await?;
         Err(Error::invalid("code", format!("{problem}{CODE_REQUEST} {email}.")))
     }

@@ -57,7 +57,7 @@ impl Handle<ChangeFollowUp> for Service {
         for account in earlier_person.into_iter().chain([person]) {
             change.broadcast(Hint::Inbox { account });
         }
-        let name = db::decisions::list_people(&mut *change.tx, &[person]).await?.pop().map(|person| person.name).unwrap_or_default();
+        let name = db::decisions::list_people(&mut *change.tx, &[person]).await?.pop().map_or_default(|person| person.name);
         change.record(context.design, &Event::FollowUpChanged { account: person, name, due: due.to_string() });
         change.commit().await
     }

@@ -87,7 +87,7 @@ fn stored_risks(decision: &DecisionBrief) -> Vec<Risk> {
     let added_by = if *imported { "" } else { merger.name.as_str() };
     let risk = |id: ThreadId, by: &str, has_thread: bool| Risk {
         id: RiskId(id.0),
-        words: outcome(id).map(|outcome| mask(&outcome.words, "@", erased_names)).unwrap_or_default(),
+        words: outcome(id).map_or_default(|outcome| mask(&outcome.words, "@", erased_names)),
         by: by.to_owned(),
         accepted_by: added_by.to_owned(),
         version: *version,

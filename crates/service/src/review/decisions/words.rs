@@ -42,7 +42,7 @@ impl FirstWords {
             Some((old, new)) => format!("Suggested “{new}” for “{old}”"),
             None => {
                 let exchange = self.exchanges.iter().find(|exchange| exchange.thread == thread);
-                exchange.map(|exchange| render::strip_markup(&exchange.first.body)).unwrap_or_default()
+                exchange.map_or_default(|exchange| render::strip_markup(&exchange.first.body))
             }
         };
         truncate_quote(&text, MAX_CHARS)

@@ -87,7 +87,7 @@ fn offer(row: ThreadRow, conclusions: &Conclusions, agreed: &[ThreadOutcome], wo
         needs_choice: chosen.is_none(),
         meeting: meeting.map(|meeting| meeting.day.to_string()),
         wont_do: wont_do.is_some(),
-        said: meeting.or(wont_do).map(plain_words).unwrap_or_default(),
+        said: meeting.or(wont_do).map_or_default(plain_words),
         words: words.beginning(row.id),
         kind: row.kind,
         by: row.by,

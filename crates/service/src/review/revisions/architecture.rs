@@ -11,7 +11,7 @@ use crate::{Result, Service};
 impl Service {
     /// Analyses a text's architecture and compares it with the accepted one.
     pub(super) async fn summarise_architecture(&self, proposal: ProposalId, text: &str) -> Result<ArchitectureSummary> {
-        let accepted = db::proposals::find_base_version(&self.db, proposal).await?.map(|(_, version)| version.text).unwrap_or_default();
+        let accepted = db::proposals::find_base_version(&self.db, proposal).await?.map_or_default(|(_, version)| version.text);
         let previous = db::revisions::find_latest(&self.db, proposal).await?.map(|revision| revision.text).filter(|old| old != text);
         let text = text.to_owned();
         run_cpu(accepted.len() + text.len() + previous.as_ref().map_or(0, String::len), move || {

@@ -127,7 +127,7 @@ fn to_located(
         changed: place.is_changed,
     });
     let mine = place.as_ref().map(|place| match &picture {
-        Some(path) => pictures.get(path).map(|picture| picture.url.clone()).unwrap_or_default(),
+        Some(path) => pictures.get(path).map_or_default(|picture| picture.url.clone()),
         None if place.spot == Spot::Passage => place.quote.clone(),
         None => String::new(),
     });

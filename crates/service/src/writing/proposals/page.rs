@@ -46,12 +46,12 @@ impl Service {
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
         let facts =
             db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts.seen_by(caller));
-        frame.byline = facts.as_ref().map(StepFacts::byline).unwrap_or_default();
+        frame.byline = facts.as_ref().map_or_default(StepFacts::byline);
         frame.awaited = match &facts {
             Some(facts) if facts.more_awaited > 0 => {
                 db::decisions::list_people(&self.db, &db::review_requests::list_awaited(&self.db, id).await?).await?
             }
-            facts => facts.as_ref().map(|facts| facts.awaited.clone()).unwrap_or_default(),
+            facts => facts.as_ref().map_or_default(|facts| facts.awaited.clone()),
         };
         let Some(newest) = db::revisions::find_latest(&self.db, id).await? else {
             if frame.base > 0 && frame.wrote {

@@ -53,7 +53,7 @@ impl Service {
         }
         let clients = run_cpu(state.len(), move || {
             // The state was validated when it was written. If it cannot be read, the authors are unknown.
-            scan(&state, |_| 0).map(|scan| scan.new_clocks.iter().map(|(client, _)| *client).collect()).unwrap_or_default()
+            scan(&state, |_| 0).map_or_default(|scan| scan.new_clocks.iter().map(|(client, _)| *client).collect())
         });
         clients.await
     }

@@ -81,7 +81,7 @@ impl Service {
         // A restore has its own entry.
         let behind = checkpoint.as_ref().map_or(0, |checkpoint| checkpoint.seq + i64::from(checkpoint.replaced));
         let writing = db::timeline::find_edits_after(&self.db, proposal, behind).await?;
-        let accounts = writing.as_ref().map(|writing| writing.people.clone()).unwrap_or_default();
+        let accounts = writing.as_ref().map_or_default(|writing| writing.people.clone());
         let people = db::accounts::load_people(&self.db, &accounts).await?;
         let at = newest.map_or(origin.made, |newest| newest.at);
         Ok(TimelineEntry {

@@ -10,7 +10,7 @@ use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::search::{SearchResult, SearchResults};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use serde_json::json;
 use service::DesignImport;
 use sqlx::PgPool;

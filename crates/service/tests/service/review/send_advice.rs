@@ -23,7 +23,7 @@ async fn only_the_templates_empty_sections_and_untouched_example_are_removed(db:
         world.write(&world.ada, proposal, &format!("# Context\n\n## Goals\n\n\n{}{kept}", design(architecture))).await;
         assert_eq!(world.service.call(&world.ada, GetSendAdvice { proposal }).await.unwrap().unused.join(" "), unused);
         world.service.call(&world.ada, RemoveLeftovers { proposal }).await.unwrap();
-        assert_eq!(world.text(proposal).await, format!("# Context\n\n{}{kept}", left.map(design).unwrap_or_default()));
+        assert_eq!(world.text(proposal).await, format!("# Context\n\n{}{kept}", left.map_or_default(design)));
     }
 }
 

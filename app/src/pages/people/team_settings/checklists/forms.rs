@@ -69,7 +69,7 @@ pub(super) fn add_question_form(data: Data, kind: DesignKind, is_open: RwSignal<
 pub(super) fn name_form(data: Data, renamed: Option<(ChecklistId, String)>, prompt: Prompt) -> AnyView {
     let (button, done) = if renamed.is_some() { ("Rename", "Checklist renamed.") } else { ("Add checklist", "Checklist added.") };
     let call = prompt.call::<SaveChecklist>(done);
-    let (id, value) = renamed.map(|(id, name)| (Some(hidden("checklist", id.to_string())), name)).unwrap_or_default();
+    let (id, value) = renamed.map_or_default(|(id, name)| (Some(hidden("checklist", id.to_string())), name));
     view! {
         <CallForm to=call class="stack">
             {data.team_field()}

@@ -86,7 +86,7 @@ fn is_same_entry(a: &TimelineEntry, b: &TimelineEntry) -> bool {
 
 fn key(entry: &TimelineEntry) -> String {
     let TimelineEntry { kind, who, what, at, text, before, .. } = entry;
-    let side = |side: &Option<ComparisonSide>| side.map(|side| side.to_string()).unwrap_or_default();
+    let side = |side: &Option<ComparisonSide>| side.map_or_default(|side| side.to_string());
     let who: Vec<&str> = who.iter().map(|person| person.name.as_str()).collect();
     format!("{} {} {what} {} {} {}", *kind as u8, at.unix_timestamp_nanos(), side(text), side(before), who.join(","))
 }

@@ -45,7 +45,7 @@ pub(super) fn RestoreButton(side: ComparisonSide) -> impl IntoView {
 fn RestoreStatus(restore: Call<RestoreText>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let before = Memo::new(move |_| restore.value().get()?.ok().map(|restored| restored.before));
-    let text_before = move || before.get().flatten().map(|side| side.to_string()).unwrap_or_default();
+    let text_before = move || before.get().flatten().map_or_default(|side| side.to_string());
     let changes = move || format!("{}?from={}&to=live", ctx.url("history"), text_before());
     // Cleared while pending, so that screen readers announce the same message again.
     let text = move || match before.get().filter(|_| !restore.pending().get()) {

@@ -84,7 +84,7 @@ fn words_field(choice: Choice, outcome: ThreadOutcome) -> AnyView {
 }
 
 fn follow_up_fields(choice: Choice, outcome: ThreadOutcome) -> AnyView {
-    let people = Memo::new(move |_| choice.sorting.offered.with(|all| all.as_ref().map(|all| all.people.clone()).unwrap_or_default()));
+    let people = Memo::new(move |_| choice.sorting.offered.with(|all| all.as_ref().map_or_default(|all| all.people.clone())));
     let options = move || {
         let chosen = untrack(|| choice.outcome()).and_then(|outcome| outcome.person);
         let option = |Person { id, name, .. }: Person| {

@@ -83,7 +83,7 @@ impl Sorting {
 
     /// Returns the risks of earlier merges that still stand.
     pub(super) fn risks(self) -> Vec<Risk> {
-        self.offered.with(|offered| offered.as_ref().map(|offered| offered.risks.clone()).unwrap_or_default())
+        self.offered.with(|offered| offered.as_ref().map_or_default(|offered| offered.risks.clone()))
     }
 
     /// Keeps what was typed for a point that somebody has resolved meanwhile, because a decision cannot be completed later.
@@ -105,7 +105,7 @@ impl Sorting {
     }
 
     pub(super) fn points(self) -> Vec<OpenPoint> {
-        self.offered.with(|offered| offered.as_ref().map(|offered| offered.points.clone()).unwrap_or_default())
+        self.offered.with(|offered| offered.as_ref().map_or_default(|offered| offered.points.clone()))
     }
 
     /// Returns `None` while the point needs a choice.

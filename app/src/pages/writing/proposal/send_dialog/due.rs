@@ -20,7 +20,7 @@ pub(super) fn DueChoice(due: RwSignal<String>, board: Board) -> impl IntoView {
         words.map_or_else(|| "No due date".to_owned(), |words| format!("Due {words}"))
     };
     let days = move || {
-        let days = board.get().map(|board| board.next_days).unwrap_or_default().into_iter();
+        let days = board.get().map_or_default(|board| board.next_days).into_iter();
         days.map(|day| {
             let date = day.date.clone();
             let is_chosen = move || due.with(|due| *due == date).to_string();

@@ -73,7 +73,7 @@ pub(super) fn ReadingLists(
 
 /// Returns the earlier reviewers whom the next revision asks, and whose approval can still count.
 pub(super) fn asked_again(board: Refetchable<Option<ReviewBoard>>, advice: Memo<SendAdvice>) -> Vec<Reviewer> {
-    let all = board.get().map(|board| board.reviewers).unwrap_or_default();
+    let all = board.get().map_or_default(|board| board.reviewers);
     all.into_iter().filter(|one| one.asked && !advice.read().authors.contains(&one.person)).collect()
 }
 

@@ -58,7 +58,7 @@ impl Map<'_> {
     /// Returns a row with a design and its description of a component.
     fn design_row(&self, design: usize, component: usize) -> MapRow {
         let design = &self.team.accepted[design];
-        let label = design.model.components[component].label.as_ref().map(|label| format!("“{label}”, ")).unwrap_or_default();
+        let label = design.model.components[component].label.as_ref().map_or_default(|label| format!("“{label}”, "));
         MapRow {
             name: format!("D-{} {}", design.number, design.title),
             link: format!("/teams/{}/designs/{}", self.team.team, design.number),

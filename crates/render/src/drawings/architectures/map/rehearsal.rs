@@ -51,7 +51,7 @@ impl Map<'_> {
         list_of("Flows", flows, |&flow| {
             let Availability { at_least, at_most, has_figures, .. } = Availability::compute(&graph, flow);
             let says = if has_figures {
-                let objective = model.objective(flow).map(|share| format!(" (objective: {})", format_objective(share))).unwrap_or_default();
+                let objective = model.objective(flow).map_or_default(|share| format!(" (objective: {})", format_objective(share)));
                 format!("Available {} of the time{objective}.", format_range((at_least, at_most)))
             } else {
                 describe_needs(model, &impacts, flow).unwrap_or_else(|| "No single component's failure stops it.".into())

@@ -17,7 +17,7 @@ fn team_models(accepted: &[&str], open: &[(i32, &str)]) -> TeamModels {
         model: model(block),
     });
     let accepted: Vec<DesignModel> = accepted.collect();
-    let before = |design: i32| accepted.iter().find(|one| one.number == design).map(|one| one.model.clone()).unwrap_or_default();
+    let before = |design: i32| accepted.iter().find(|one| one.number == design).map_or_default(|one| one.model.clone());
     let open = open.iter().map(|(design, block)| ProposalModels {
         design: *design,
         number: 2,

@@ -11,7 +11,7 @@ use model::error::{AppError, Result};
 use model::next_step::Step;
 use model::review::{ReviewStatus, Verdict};
 use model::thread::{Kind, NewThread, Outcome, Thread, ThreadTarget};
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 

@@ -9,7 +9,7 @@ use model::proposal::ProposalState;
 use platform::clock::Clock;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use testkit::random::cases;
 use testkit::world::{SLUG, World, service};

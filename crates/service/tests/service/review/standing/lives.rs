@@ -13,7 +13,7 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use model::role::Role;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World};

@@ -7,7 +7,7 @@ use api::reviews::CarryApproval;
 use model::error::{AppError, Result};
 use model::ids::DesignId;
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 use self::content::{Content, FORMS, UPLOADED, bodies, frozen, markdown};
 use super::pictures::{replace, upload};

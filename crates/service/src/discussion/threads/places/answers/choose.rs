@@ -129,7 +129,7 @@ impl Service {
                 .flat_map(|(index, change)| list.find_chosen(change, index)),
         );
         for (nth, name) in names().enumerate() {
-            let new = name.new.as_ref().and_then(|_| probed.next()).map(|(_, new)| new).unwrap_or_default();
+            let new = name.new.as_ref().and_then(|_| probed.next()).map_or_default(|(_, new)| new);
             for index in list.find((name.old, new)) {
                 if nth < choice.ticked.len() {
                     ticked.insert(index)

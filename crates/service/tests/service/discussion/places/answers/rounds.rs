@@ -13,7 +13,7 @@ use model::thread::{CarriedChange, ChangeChoice, Outcome, Positions};
 use platform::clock::Clock;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use testkit::random::cases;
 use testkit::world::{SLUG, World, service};
