@@ -159,7 +159,7 @@ export class Chars {
 
   delete(tr: Y.Transaction, chars: Iterable<Char>): void {
     for (const [first, length] of runsOf(chars)) {
-      for (let char = first; char < first + length; ) {
+      for (let char = first; char < first + length;) {
         const item = Y.getItemCleanStart(tr, idOf(char));
         if (char + item.length > first + length) Y.getItemCleanStart(tr, idOf(first + length));
         item.delete(tr);

@@ -30,7 +30,7 @@ class Meter {
     this.#latencies = []
     this.#since = performance.now()
     const sent = await type(this.writers, rate, seconds)
-    for (const until = performance.now() + 3000; this.#latencies.length < sent * readers && performance.now() < until; ) await sleep(20)
+    for (const until = performance.now() + 3000; this.#latencies.length < sent * readers && performance.now() < until;) await sleep(20)
     this.#since = Infinity
     const generatorBusy = round(performance.eventLoopUtilization(loop).utilization)
     const after = server.usage()

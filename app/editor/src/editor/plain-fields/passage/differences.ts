@@ -35,7 +35,7 @@ function commonWords(old: readonly Word[], now: readonly Word[]): (readonly [Wor
       rest[i]![j] = old[i]!.text === now[j]!.text ? rest[i + 1]![j + 1]! + 1 : Math.max(rest[i + 1]![j]!, rest[i]![j + 1]!);
   }
   const pairs: [Word, Word][] = [];
-  for (let i = 0, j = 0; i < old.length && j < now.length; ) {
+  for (let i = 0, j = 0; i < old.length && j < now.length;) {
     if (old[i]!.text === now[j]!.text) pairs.push([old[i++]!, now[j++]!]);
     else if (rest[i + 1]![j]! >= rest[i]![j + 1]!) i++;
     else j++;

@@ -35,7 +35,7 @@ const LEADING: readonly [RegExp, RegExp][] = [
 /** Yields what is seen of the blocks that touch a range, as far as they are parsed. */
 export function* visibleTexts(state: EditorState, { from, to }: TextRange): Generator<VisibleText> {
   const cursor = syntaxTree(state).cursor();
-  for (let enters = true; cursor.next(enters) && cursor.from <= to; ) {
+  for (let enters = true; cursor.next(enters) && cursor.from <= to;) {
     const { name } = cursor;
     const isLeaf = TEXT_BLOCK.test(name) || CODE.test(name) || HTML.test(name) || name === "FrontMatter";
     enters = !isLeaf && cursor.to >= from;

@@ -98,7 +98,7 @@ function lineUp(shown: string[][], other: string[][]): Match[] {
     }
   }
   const matches: Match[] = [];
-  for (let [a, b] = [0, 0]; a < shown.length || b < other.length; ) {
+  for (let [a, b] = [0, 0]; a < shown.length || b < other.length;) {
     const isPair = a < shown.length && b < other.length && best[a]![b] === best[a + 1]![b + 1]! + likeness(shown[a]!, other[b]!);
     if (isPair) matches.push([a++, b++]);
     else if (a < shown.length && best[a]![b] === best[a + 1]![b]) matches.push([a++, null]);

@@ -71,7 +71,7 @@ export class Styles {
 
   #withBases(reference: Element | undefined): Element[] {
     const styles: Element[] = [];
-    for (let style = this.#byId.get(settingOf(reference)); style && styles.length < MAX_DEPTH; ) {
+    for (let style = this.#byId.get(settingOf(reference)); style && styles.length < MAX_DEPTH;) {
       styles.push(style);
       style = this.#byId.get(settingOf(child(style, "w:basedOn")));
     }
