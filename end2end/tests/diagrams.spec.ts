@@ -112,6 +112,23 @@ test('a drawing shows or lists every label, and a wide one scrolls to the part t
   await expect(page.locator('.cm-diagram .diagram-missing li')).toHaveText(['Skip the check'])
 })
 
+test('a formula, a tooltip and a moving arrow keep their parts, and what is folded away is listed', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const sources = [
+    'sequenceDiagram\nA->>B: Pay $$\\frac{a}{b}$$ of Set<S>',
+    'flowchart LR\na[Pay] e@--> b[Book]\ne@{ animate: true }\nclick a "https://example.org" "Pay"',
+    'flowchart LR\nmermaid a {\nsequenceDiagram\nA->>B: Ask\n}\nmermaid b {\nsequenceDiagram\nA->>B: Pay twice\n}\nb@{ view: collapsed }',
+    'yaml\nretries: 3 # Never stop',
+  ]
+  await team.restClient(email).createDesign('Payments', sources.map((source) => `\`\`\`mermaid\n${source}\n\`\`\`\n`).join('\n'))
+  await open(page, team, 'read?text=live')
+  const frames = page.locator('.diagram-frame')
+  await expect(frames.locator('img')).toHaveCount(4)
+  await expect(frames.first().locator('img')).toHaveAttribute('src', /mfrac/)
+  for (const index of [0, 1]) await expect(frames.nth(index).locator('.diagram-parts')).toHaveCount(1)
+  await expect(page.locator('.diagram-missing li')).toHaveText(['Pay twice', 'Never stop'])
+})
+
 test('the second round opens at the commented box of a wide drawing, whose long source gives way to it', async ({ team }) => {
   const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita')]
   const [rita, steps] = [team.restClient(email), Array.from({ length: 30 }, (_, at) => `s${at} --> s${at + 1}[Station ${at + 1}]`)]

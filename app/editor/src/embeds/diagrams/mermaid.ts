@@ -37,7 +37,7 @@ export interface DrawRequest {
 
 /** Limits how much of a reader's CPU a hostile diagram can use. */
 const RENDER_TIMEOUT_MS = 5_000;
-/** For loading Mermaid itself, about 700 KB. */
+/** For loading Mermaid itself, about 800 KB. */
 const LOAD_TIMEOUT_MS = 30_000;
 const TYPING_POLL_MS = 50;
 /** No label is shown smaller, in px. */
@@ -101,7 +101,7 @@ function loadFrame(): Promise<HTMLIFrameElement> {
   element.title = "Draws diagrams";
   element.tabIndex = -1;
   element.setAttribute("aria-hidden", "true");
-  // Invisible but laid out, because Mermaid measures text.
+  // Invisible but laid out, because the frame measures each drawing.
   Object.assign(element.style, { position: "fixed", insetInlineStart: "-3000px", insetBlockStart: "0", inlineSize: "1200px", blockSize: "800px", border: "0", visibility: "hidden" });
   element.src = new URL("mermaid-frame.html", import.meta.url).href;
   const ready = waitForMessage(element, LOAD_TIMEOUT_MS, (data) => (data === "ready" ? element : null));

@@ -21,7 +21,7 @@ export type Shape = Identity & Outline;
 /** The distance between two points of a line, in px. */
 const STEP = 10;
 const MAX_POINTS = 120;
-/** More than Mermaid draws in time. */
+/** More than the server finds in a diagram. */
 const MAX_SHAPES = 5_000;
 
 /** Returns a key for each part: a box is known by its id, and an arrow by its number. */

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import mermaid from "mermaid";
 import { errorLine } from "../../../src/embeds/diagrams/mermaid-frame/error-line.ts";
 import { matchParts, nearestPart } from "../../../src/reader/blocks/diagrams/match.ts";
 import type { Part } from "../../../src/reader/text/parts.ts";
@@ -73,10 +74,12 @@ test("the frame's shapes are only numbers and text, inside the drawing", () => {
     assert.deepEqual(readShapes(data, 100, 20), []);
 });
 
-test("an error's line counts the lines that Mermaid has removed", () => {
-  const source = "---\ntitle: Pay\n---\n%%{init:\n{}}%%\ngraph\n\n%% why\na{b}\n\nc[open\n]d";
-  const at = (first_line: number, first_column: number): number | null =>
-    errorLine(source, { message: "Parse error on line 9:", hash: { loc: { first_line, first_column } } });
-  assert.deepEqual([at(2, 0), at(3, 2), at(2, 4)], [9, 11, 11]);
-  assert.equal(errorLine(source, new Error("Edge limit exceeded.")), null);
+test("an error's line counts the front matter, directives and comments", async () => {
+  const lineOf = (source: string): Promise<unknown> => mermaid.parse(source).catch((error: unknown) => errorLine(source, error));
+  const start = "---\ntitle: Pay\n---\n%%{init:\n{}}%%\ngraph\n\n%% why\n";
+  const faults = ["a{b}}\n\nc", "a{b}\n\nc[open\nd[e]", "a{b}\n\n]d"];
+  assert.deepEqual(await Promise.all(faults.map((fault) => lineOf(start + fault))), [9, 11, 11]);
+  assert.equal(await lineOf("\n%% why\ngrahp\na"), 3);
+  assert.equal(await lineOf("graph\nmermaid a {\npie\nb\n}"), 4);
+  for (const source of ["", "graph\na@{ shape: none }", `graph\n${"a-->b\n".repeat(5_001)}`]) assert.equal(await lineOf(source), null);
 });

@@ -1,5 +1,5 @@
-/** Finds the elements that Mermaid 11.17 drew for each box, arrow and message. */
-import mermaid from "mermaid";
+/** Finds the elements that Mermaid drew for each box, arrow and message. */
+import type { Prepared } from "mermaid";
 import type { Identity } from "../shapes.ts";
 
 export interface PartElements extends Omit<Identity, "label"> {
@@ -8,49 +8,68 @@ export interface PartElements extends Omit<Identity, "label"> {
   paths: SVGGeometryElement[];
 }
 
-/** What is used of Mermaid's `FlowDB`, whose type the package does not export. */
+/** What is used of Mermaid's `FlowModel`, whose type the package does not export. */
 interface Flowchart {
-  getVertices(): Map<string, { id: string; domId: string }>;
-  getEdges(): { id: string; start: string; end: string; stroke: string }[];
-  getSubGraphs(): { id: string; nodes: string[] }[];
+  vertices: { id: string }[];
+  edges: { id: string; start: string; end: string; stroke: string }[];
+  subgraphs: { id: string; nodes: string[] }[];
 }
 
+/** The same of its `SequenceModel`. */
+interface Sequence {
+  participants: { id: string }[];
+  statements: Statement[];
+}
+
+type Statement =
+  | { kind: "message"; ast: string; from: string; to: string }
+  | { kind: "fragment"; sections: { statements: Statement[] }[] }
+  | { kind: "rect"; statements: Statement[] }
+  | { kind: "note" | "activation" | "autonumber" };
+
 /** Returns none for another kind of diagram, or unless each part was drawn exactly once. */
-export async function findParts(svg: SVGSVGElement, source: string): Promise<PartElements[]> {
-  const kind = svg.getAttribute("aria-roledescription") ?? "";
-  if (kind === "sequence") return inSequence(svg);
-  if (!kind.startsWith("flowchart")) return [];
-  const parts = inFlowchart(svg, (await mermaid.mermaidAPI.getDiagramFromText(source)).db as unknown as Flowchart);
+export function findParts(svg: SVGSVGElement, { diagramType, parse: { model } }: Prepared): PartElements[] {
+  const isFlowchart = diagramType.startsWith("flowchart");
+  if (!isFlowchart && diagramType !== "sequence") return [];
+  const parts = isFlowchart ? inFlowchart(svg, model as Flowchart) : inSequence(svg, model as Sequence);
   return parts.every(({ target, areas, paths }) => (target === null ? areas : paths).length === 1) ? parts : [];
 }
 
-function inFlowchart(svg: SVGSVGElement, chart: Flowchart): PartElements[] {
-  const groups = chart.getSubGraphs();
-  const find = <Found extends SVGElement>(selector: string, attribute: string, value: string): Found[] => [
-    ...svg.querySelectorAll<Found>(`${selector}[${attribute}="${CSS.escape(value)}"]`),
-  ];
-  const boxes = [...chart.getVertices().values()].filter(({ id }) => groups.every((group) => group.id !== id));
-  const arrows = chart.getEdges().filter(({ stroke }) => stroke !== "invisible");
+function inFlowchart(svg: SVGSVGElement, { vertices, edges, subgraphs }: Flowchart): PartElements[] {
+  const [nodes, labels] = [byId(svg, ".nodes > .node"), byId(svg, ".edgeLabels > .edgeLabel")];
+  const lines = byId<SVGPathElement>(svg, ".edgePaths > .edge > path:first-of-type");
+  const boxes = vertices.filter(({ id }) => subgraphs.every((group) => group.id !== id));
+  const arrows = edges.filter(({ stroke }) => stroke !== "invisible");
   return [
-    ...boxes.map(({ id, domId }) => {
-      const group = groups.findIndex(({ nodes }) => nodes.includes(id));
-      return { id, target: null, group: group < 0 ? null : group, areas: find("g", "id", `${svg.id}-${domId}`), paths: [] };
+    ...boxes.map(({ id }) => {
+      const group = subgraphs.findIndex((subgraph) => subgraph.nodes.includes(id));
+      return { id, target: null, group: group < 0 ? null : group, areas: nodes(id), paths: [] };
     }),
-    ...arrows.map(({ id, start, end }) => {
-      const areas = find(".edgeLabel > .label", "data-id", id).filter(({ textContent }) => textContent.trim() !== "");
-      return { id: start, target: end, group: null, areas, paths: find<SVGPathElement>("[data-et=edge]", "data-id", id) };
-    }),
+    ...arrows.map(({ id, start, end }) => ({ id: start, target: end, group: null, areas: labels(id), paths: lines(id) })),
   ];
 }
 
-/** A message's words are the texts that were drawn since the message before. */
-function inSequence(svg: SVGSVGElement): PartElements[] {
-  const [parts, words] = [[] as PartElements[], [] as SVGElement[]];
-  for (const element of svg.querySelectorAll<SVGGeometryElement>("[data-et=participant], [data-et=message], .messageText")) {
-    const { et, id = "", from = "", to = "" } = element.dataset;
-    if (et === "participant") parts.push({ id, target: null, group: null, areas: [element], paths: [] });
-    else if (et === "message") parts.push({ id: from, target: to, group: null, areas: words.splice(0), paths: [element] });
-    else words.push(element);
+function inSequence(svg: SVGSVGElement, { participants, statements }: Sequence): PartElements[] {
+  const [heads, labels] = [byId(svg, ".participant > .actor-top"), byId(svg, ".message > .messageText")];
+  const lines = byId<SVGGeometryElement>(svg, ".message > :is(.messageLine0, .messageLine1)");
+  const messages = (statement: Statement): PartElements[] => {
+    if (statement.kind === "fragment") return statement.sections.flatMap((section) => section.statements.flatMap(messages));
+    if (statement.kind === "rect") return statement.statements.flatMap(messages);
+    if (statement.kind !== "message") return [];
+    return [{ id: statement.from, target: statement.to, group: null, areas: labels(statement.ast), paths: lines(statement.ast) }];
+  };
+  return [
+    ...participants.map(({ id }) => ({ id, target: null, group: null, areas: heads(id), paths: [] })),
+    ...statements.flatMap(messages),
+  ];
+}
+
+/** Looks elements up by the id that they or their group have. A diagram that is drawn inside a box has ids of its own, and is left out. */
+function byId<Found extends SVGElement>(svg: SVGSVGElement, selector: string): (id: string) => Found[] {
+  const found = new Map<string, Found[]>();
+  for (const element of svg.querySelectorAll<Found>(selector)) {
+    const id = element.closest<SVGElement>("[data-id]")?.dataset["id"] ?? "";
+    if (element.ownerSVGElement === svg) found.set(id, [...(found.get(id) ?? []), element]);
   }
-  return parts;
+  return (id) => found.get(id) ?? [];
 }

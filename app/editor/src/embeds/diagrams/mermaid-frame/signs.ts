@@ -9,33 +9,26 @@ const LOOKS = {
 };
 
 /** An arrow keeps its own dashes, which have a meaning. */
-export function outlineChange(svg: SVGSVGElement, { target, areas, paths }: PartElements, sign: Sign, isDark: boolean): void {
+export function outlineChange({ target, areas, paths }: PartElements, sign: Sign, isDark: boolean): void {
   const stroke = LOOKS[sign][isDark ? "dark" : "light"];
   const inAreas = (selector: string): SVGElement[] =>
     areas.flatMap((area) => (area.matches(selector) ? area : [...area.querySelectorAll<SVGElement>(selector)]));
-  for (const outline of target === null ? inAreas(":is(rect, polygon, path, circle, ellipse, line):not(.label *, marker *)") : []) {
+  for (const outline of target === null ? inAreas(":is(rect, polygon, path, circle, ellipse, line)") : []) {
     restyle(outline, { stroke, "stroke-width": "2.5px", "stroke-dasharray": LOOKS[sign].dashes });
   }
   for (const words of sign === "−" ? inAreas("text") : []) restyle(words, { "text-decoration": "line-through" });
   for (const path of paths) {
-    restyle(path, path.matches(".edge-thickness-thick") || sign === "−" ? { stroke } : { stroke, "stroke-width": "2px" });
-    for (const end of ["marker-start", "marker-end"]) colourHead(svg, path, end, stroke);
+    restyle(path, path.closest(".edge-thickness-thick") || sign === "−" ? { stroke } : { stroke, "stroke-width": "2px" });
+    colourHeads(path, stroke);
   }
 }
 
-/** All arrows share their heads, so this arrow gets a copy. */
-function colourHead(svg: SVGSVGElement, path: SVGElement, end: string, colour: string): void {
-  const shared = svg.getElementById(/#(.*)\)/.exec(path.getAttribute(end) ?? "")?.[1] ?? "");
-  if (!shared) return;
-  const head = shared.cloneNode(true) as Element;
-  head.id = `c${colour.slice(1)}-${shared.id}`;
-  for (const part of head.querySelectorAll<SVGElement>("*"))
-    restyle(part, { stroke: colour, fill: part.getAttribute("fill") === "none" ? "none" : colour });
-  if (!svg.getElementById(head.id)) shared.after(head);
-  path.setAttribute(end, `url(#${head.id})`);
+/** A head is drawn beside its line, either filled or as strokes. */
+function colourHeads(path: SVGElement, colour: string): void {
+  for (const head of path.parentElement!.querySelectorAll<SVGElement>(".marker, .arrowhead"))
+    for (const paint of ["fill", "stroke"]) if ((head.getAttribute(paint) ?? "none") !== "none") restyle(head, { [paint]: colour });
 }
 
-/** Important, as the diagram's own styles are. */
 function restyle(element: SVGElement, style: Record<string, string>): void {
-  for (const [name, value] of Object.entries(style)) element.style.setProperty(name, value, "important");
+  for (const [name, value] of Object.entries(style)) element.style.setProperty(name, value);
 }

@@ -21,3 +21,9 @@ export function drawnText(svg: SVGSVGElement): DrawnText {
   }
   return found;
 }
+
+/** Returns a part's words without its tooltip, and a formula as its source. */
+export function labelText(area: SVGElement): string {
+  const holders = area.matches("text") ? [area] : [...area.querySelectorAll("text, annotation")];
+  return holders.map(({ textContent }) => textContent).join(" ");
+}

@@ -1,7 +1,11 @@
 /** Chooses a diagram's colours, and the ground on which they can be read. */
-import type { MermaidConfig } from "mermaid";
+import type { InitializeConfig } from "mermaid";
+import { splitInner } from "./inner.ts";
 
 const FONT = "system-ui, sans-serif";
+
+/** In px. Mermaid would widen every label to 120 and wrap it there, which makes a drawing both wide and tall. */
+const BOXES = { minNodeWidth: 0, wrappingWidth: 200 };
 
 /** A fill without a colour for its label. Such fills are pale, and the dark theme's labels would vanish on them. */
 const BARE_FILL = /^(?!.*\bcolor\s*:).*\bfill\s*:\s*(?!none|transparent)\S/im;
@@ -35,31 +39,30 @@ const DARK = {
   edgeLabelBackground: "#15181f",
 };
 
-/** A theme that the source chooses in its front matter or in a directive. */
+/** The front matter and the directives. */
+const SETTINGS = /^\s*---\s*\n.*?\n\s*---|%%\{.*?\}%%/gs;
 const OWN_THEME = /(?:^\s*|[{,]\s*)["']?theme["']?\s*:\s*["']?([\w-]+)/m;
 
 export interface Theme {
-  config: MermaidConfig;
+  config: InitializeConfig;
   isDark: boolean;
   /** Set if the page's own ground would not do. */
   ground: string | null;
 }
 
 export function themeFor(source: string, isPageDark: boolean): Theme {
-  const own = OWN_THEME.exec(source)?.[1];
+  // A diagram inside a box cannot choose a theme.
+  const own = OWN_THEME.exec(splitInner(source).outer.match(SETTINGS)?.join("\n") ?? "")?.[1];
   const isDark = own === undefined ? isPageDark && !BARE_FILL.test(source) : own.includes("dark");
   const colours = isDark ? DARK : LIGHT;
-  const config: MermaidConfig = {
-    startOnLoad: false,
+  const config: InitializeConfig = {
     securityLevel: "strict",
-    suppressErrorRendering: true,
-    // Labels must be SVG text, because <img> does not render embedded HTML.
-    htmlLabels: false,
-    flowchart: { htmlLabels: false },
+    // Nothing outside an <img> can set its variables.
+    output: { cssVariables: false },
+    flowchart: BOXES,
+    state: BOXES,
     fontFamily: FONT,
     theme: "base",
-    // An arrow would show through its label, and strike the words out.
-    themeCSS: ".edgeLabel rect { opacity: 1; }",
     // Mermaid would mix our colours with those of the source's theme.
     themeVariables: { ...(own === undefined || own === "base" ? colours : {}), fontFamily: FONT },
   };
