@@ -8,7 +8,7 @@ use crate::{Diagram, DiagramPart, Statement, description, setting, span_of, spli
 
 mod tokens;
 
-/// Mermaid's own default limit (`maxEdges`).
+/// Bounds the parts that a page carries for one flowchart.
 const MAX_ARROWS: usize = 500;
 /// `&` multiplies arrows, so their sources together may only be this many times as long as the diagram.
 const MAX_GROWTH: usize = 20;

@@ -1,6 +1,6 @@
-//! Finds the boxes, arrows and messages in the source of a flowchart or sequence diagram, because Mermaid keeps no source positions.
+//! Finds the boxes, arrows and messages in the source of a flowchart or sequence diagram, because Mermaid runs only in the browser.
 //!
-//! The scanners follow the lexers of Mermaid 11.17 (`flow.jison` and `sequenceDiagram.jison`). A page uses their result only if
+//! The scanners follow Mermaid's lexers (`@mermaid-js/diagram-flowchart` and `diagram-sequence`). A page uses their result only if
 //! Mermaid's drawing has the same parts.
 
 use std::collections::BTreeMap;

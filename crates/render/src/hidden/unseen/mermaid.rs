@@ -18,10 +18,19 @@ static STYLE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^[ \t]*(style|class
 static NEXT_STYLE: LazyLock<Regex> = LazyLock::new(|| regex(r";[ \t]*((?:style|classdef|linkstyle)[ \t])"));
 /// A property of CSS, a setting, or an argument of a C4 style.
 static SETTING: LazyLock<Regex> = LazyLock::new(|| regex(r#"([a-z0-9-]+)["']?[ \t]*[:=][ \t]*["']?([^\s,;"'})]*)"#));
+/// The theme's colours for words whose names do not say "text color" or the like.
+static OTHER_TEXT: LazyLock<Regex> = LazyLock::new(|| {
+    regex(
+        r"^json(key|string|number|boolean|null|summary)color$|(comment|viewdescription|rulename|linkink)color$|textink$|(column|leaf)label\d+$",
+    )
+});
+/// The same for the grounds behind words.
+static OTHER_FILL: LazyLock<Regex> =
+    LazyLock::new(|| regex(r"(bkg|kanbancolumn)\d+$|(slot|section|leaf|block|terminal|special)fill(\d*|color)$"));
 /// Mermaid writes `#8238;` for `&#8238;`, and `#zwj;` for `&zwj;`.
 static ENTITY: LazyLock<Regex> = LazyLock::new(|| regex(r"&?#(?:([0-9]+|x[[:xdigit:]]+)|([a-zA-Z]+));"));
 
-/// The colours of labels and of nodes in `app/editor/src/entries/mermaid-frame.ts`. A diagram with a bare fill is always drawn light.
+/// The colours of labels and of nodes in `app/editor/src/embeds/diagrams/mermaid-frame/theme.ts`. A bare fill is always drawn light.
 const LIGHT_TEXT: [u8; 3] = [0x1d, 0x22, 0x30];
 const NODES: [[u8; 3]; 2] = [[0xee, 0xf1, 0xfb], [0x26, 0x2d, 0x42]];
 /// In pixels or points.
@@ -115,9 +124,9 @@ impl Colours {
             let ends = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
             if name == "themecss" || (ends(&["fontsize"]) && !is_readable_size(value)) {
                 return None;
-            } else if ends(&["textcolor", "fontcolor", "labelcolor", "titlecolor"]) {
+            } else if ends(&["textcolor", "fontcolor", "labelcolor", "titlecolor"]) || OTHER_TEXT.is_match(name) {
                 colours.texts.insert(Shade::parse(value)?);
-            } else if ends(&["bgcolor", "primarycolor", "bkg", "bkgcolor", "labelbackground"]) {
+            } else if ends(&["bgcolor", "primarycolor", "bkg", "bkgcolor", "labelbackground"]) || OTHER_FILL.is_match(name) {
                 colours.fills.extend(Shade::parse(value));
             }
         }
