@@ -104,7 +104,7 @@ test('the browser is the named one, then an installed one that is no snap, then 
 })
 
 test('on Ubuntu without a browser, Playwright is asked once for its own', (context) => {
-  const node = 'case "$*" in --version) echo v24.0.0 ;; *launch*) test -e fetched ;; *) exit 1 ;; esac'
+  const node = 'case "$*" in --version) echo v26.0.0 ;; *launch*) test -e fetched ;; *) exit 1 ;; esac'
   const apt = { sudo: '', 'apt-get': '', 'apt-cache': 'exit 100' }
   const { run, checkout } = machine(context, { ...LINUX, ...TOOLS, ...apt, node, npx: 'echo "$@"; touch fetched' })
   fs.mkdirSync(`${checkout}/end2end`)
