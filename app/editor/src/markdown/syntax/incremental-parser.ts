@@ -13,7 +13,7 @@ const MIN_LENGTH = 10_000;
 /** How far past a change to look for a heading, in UTF-16 units. */
 const MAX_HEADING_DISTANCE = 50_000;
 
-/** The chunk size when searching backwards for a line start. */
+/** The chunk size when searching for a line's start or end. */
 const STRIDE = 1_000;
 
 /** Blocks per subtree, and subtrees per parent subtree. */
@@ -24,6 +24,9 @@ const OPEN_ENDED = new Set(["CodeBlock", "ListItem", "BulletList", "OrderedList"
 
 /** The level of each subtree built here: 1 holds blocks and 2 holds subtrees. Two fixed levels keep the tree from deepening with each key. */
 const levels = new WeakMap<Tree, number>();
+
+/** The lines that followed each tree when it was built. A fragment's `openEnd` cannot tell a change there from a parse that stopped short. */
+const linesAfterTree = new WeakMap<Tree, string>();
 
 /** A block or subtree and its offset in the document. */
 interface PositionedTree {
@@ -101,7 +104,11 @@ class IncrementalParse implements PartialParse {
     const part = this.#part.advance();
     if (part === null) return null;
     const { reusable } = this;
-    if (reusable.after.length === 0 || endsBlank(part, reusable, this.input)) return joinTrees(reusable, part);
+    if (reusable.after.length === 0 || endsBlank(part, reusable, this.input)) {
+      const tree = joinTrees(reusable, part);
+      linesAfterTree.set(tree, linesAfter(this.input, tree.length));
+      return tree;
+    }
     // The change extends past the heading, for example because a fence was opened.
     reusable.after = [];
     this.#part = this.parse(reusable.from, this.length);
@@ -130,7 +137,7 @@ function findReusable(fragments: readonly TreeFragment[], length: number, input:
   const [first, last] = [fragments[0], fragments.at(-1)];
   const { before, from } = (first && reusableStart(first, input)) ?? { before: [], from: 0 };
   const reusable: Reusable = { before, from: Math.min(from, length), to: length, after: [], end: length };
-  if (fragments.length <= 2 && last && last.from > 0 && reachesEnd(last)) reuseEnd(last, reusable, input);
+  if (fragments.length <= 2 && last && last.from > 0 && reachesEnd(last, input)) reuseEnd(last, reusable, input);
   return reusable;
 }
 
@@ -144,9 +151,17 @@ function reusableStart({ from, to, offset, openEnd, tree }: TreeFragment, input:
   return last ? { before, from: last.at + last.tree.length + 1 } : null;
 }
 
-/** Whether a fragment reaches the end of the previous parse, which may stop short in a long document, with no change after it. */
-function reachesEnd({ to, offset, openEnd, tree }: TreeFragment): boolean {
-  return !openEnd && to + offset === tree.length;
+/** Whether a fragment reaches the end of the previous parse, which may stop short in a long document, with no change right after it. */
+function reachesEnd({ to, offset, tree }: TreeFragment, input: Input): boolean {
+  return to + offset === tree.length && linesAfterTree.get(tree) === linesAfter(input, to);
+}
+
+/** Returns the two lines from a position, which is as far as the Markdown parser looks past a block. */
+function linesAfter(input: Input, position: number): string {
+  for (let size = STRIDE; ; size *= 2) {
+    const lines = input.read(position, Math.min(position + size, input.length)).split("\n", 3);
+    if (lines.length === 3 || position + size >= input.length) return lines.slice(0, 2).join("\n");
+  }
 }
 
 /** Reuses the final fragment from the first heading after a blank line, where lists and quotes have ended. */

@@ -1,7 +1,7 @@
 // A long, edited text parses the same as with the plain Markdown parser.
 import { ensureSyntaxTree, Language, syntaxTree } from "@codemirror/language";
 import { EditorState, type Extension } from "@codemirror/state";
-import type { Parser, Tree } from "@lezer/common";
+import { TreeFragment, type Parser, type Tree } from "@lezer/common";
 import type { MarkdownParser } from "@lezer/markdown";
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -72,6 +72,16 @@ test("the tree matches after any changes", (t) => {
       if (edit % 5 === 0) assert.equal(nodes(found), nodes(alone.parser.parse(state.doc.toString())), `seed ${seed}, edit ${edit}`);
     }
   }
+});
+
+test("a change at the very end counts, though an earlier change lets the sections between be reused", () => {
+  const [{ parser }, text] = [resumed.language, `${BLOCKS[0]!.repeat(500)}Last words`];
+  const changes = [
+    { fromA: 0, toA: 0, fromB: 0, toB: 1 },
+    { fromA: text.length, toA: text.length, fromB: text.length + 1, toB: text.length + 5 },
+  ];
+  const found = parser.parse(`#${text}\n===`, TreeFragment.applyChanges(TreeFragment.addTree(parser.parse(text)), changes));
+  assert.equal(found.topNode.lastChild?.name, "SetextHeading1");
 });
 
 test("a paragraph that is indented under a footnote joins the footnote", () => {
