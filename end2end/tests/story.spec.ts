@@ -207,6 +207,8 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await expect(card(rita.page, LENGTH)).not.toContainText('Sam')
     await sam.replace('spring', 'April')
     await expect(bar(ada.page).locator('.acts > *')).toHaveText(['Send revision 2', 'Answer 2'])
+    // The open card offers Sam's edit only after a pause, which moves the cards below.
+    await expect(card(ada.page, OBJECTION).locator('.change-picker')).toContainText('April')
 
     const reminder = await ada.openCard(REMINDER)
     await ada.clickAfter('two reminders.')
