@@ -24,7 +24,7 @@ pub fn SettingsFrame(
 ) -> impl IntoView {
     let link = move |SettingsSection { href, name, about }| {
         view! {
-            <a href=href aria-label=name aria-description=about aria-current=move || (current.get() == name).then_some("page")>
+            <a href=href aria-current=move || (current.get() == name).then_some("page")>
                 <span>{name}</span>
                 <small>{about}</small>
             </a>

@@ -65,10 +65,9 @@ export class MeetingBar {
     const [count, hadFocus] = [people.length + unlisted, this.#place.contains(document.activeElement)];
     if (count === 0 && role === "reading" && presenter === null) return this.destroy();
     const more = count - Math.min(people.length, MAX_AVATARS);
-    this.#faces.replaceChildren(
-      ...people.slice(0, MAX_AVATARS).map((one) => createAvatar(one)),
-      more > 0 ? createEl("span", "more", `+${more}`) : "",
-    );
+    const others = createEl("span", "more");
+    others.dataset["symbol"] = `+${more}`;
+    this.#faces.replaceChildren(...people.slice(0, MAX_AVATARS).map((one) => createAvatar(one)), more > 0 ? others : "");
     this.#faces.ariaLabel = count === 1 ? "1 other person is here" : `${count} other people are here`;
     this.#faces.hidden = count === 0;
     setText(this.#label, { reading: "", strayed: "", presenting: "You are presenting", following: `Following ${presenter}` }[role]);

@@ -11,7 +11,8 @@ export function createButton(className: string, label: string, action: () => voi
 }
 
 export function createAvatar({ account, name }: Attendee, size = ""): HTMLElement {
-  const avatar = createEl("span", `avatar ${size} hue-${hueOf(account)}`, initials(name));
+  const avatar = createEl("span", `avatar ${size} hue-${hueOf(account)}`);
+  avatar.dataset["symbol"] = initials(name);
   avatar.ariaHidden = "true";
   return avatar;
 }

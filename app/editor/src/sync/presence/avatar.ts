@@ -41,7 +41,7 @@ export class Avatar {
     const { account, name, idle, inText } = person;
     const followed = this.#actions.isFollowed(account);
     const title = [name, ...(idle ? ["idle"] : []), ...(followed ? ["followed"] : [])].join(", ");
-    this.#button.textContent = initials(name);
+    this.#button.dataset["symbol"] = initials(name);
     this.#button.title = title;
     setAttrs(this.#button, { "aria-label": title });
     this.#button.style.setProperty("--colour", person.colour);
