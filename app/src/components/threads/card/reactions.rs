@@ -92,7 +92,7 @@ fn ReactionButton(
             <button
                 type="button"
                 class="sign"
-                aria-label=who
+                aria-label=move || count().map_or_else(who, |count| format!("{}, {count} in all", who()))
                 title=who
                 aria-pressed=move || mine().to_string()
                 // Not `disabled`, so that users who may not react can still focus and read it.
