@@ -31,7 +31,7 @@ case ${1:-} in
     code-hosts)
         packages git curl
         programs target/code-hosts/tools gitea jq
-        [ -e target/code-hosts/node_modules ] || npm install --silent --prefix target/code-hosts @octokit/openapi@24.0.0 ajv@8.17.1
+        [ -e target/code-hosts/node_modules ] || npm install --silent --prefix target/code-hosts @octokit/openapi@24.0.0 ajv@8.21.0
         modules server/tests/sync
         ;;
     prettier)
