@@ -96,6 +96,13 @@ test("a replacement is read as it stands", () => {
   assert.equal(replaced("`x`\n\n```\nx\n```", "x", "*a*"), "`*a*`\n\n```\n*a*\n```");
 });
 
+test("code gets no backslash because a line above it looks like the start of a block", () => {
+  for (const start of ["\\`\\`\\`", "\\~\\~\\~", "\\<div>", "\\<pre>", "\\<!--", "\\<?"]) {
+    const code = (word: string): string => `\n\`\`\`\n~~~\n</pre> --> ?>\n\n${word}\n\`\`\``;
+    assert.equal(replaced(`${start} x${code("x")}`, "x", "<b>"), `${start} \\<b>${code("<b>")}`);
+  }
+});
+
 test("Find goes round in both directions, and shows no markers", () => {
   const writer = new Writer("[a](a) ^b **a**");
   const query = new SearchQuery({ search: "a" });

@@ -4,6 +4,7 @@ import { type ChangeDesc, type ChangeSet, type EditorState, type Line, MapMode }
 import type { Tree } from "@lezer/common";
 
 import { type TextRange, textBlockAt } from "../../../../markdown/elements/text-ranges.ts";
+import { fenceAt } from "../edges/fence.ts";
 import { maskingBrackets } from "./masks.ts";
 import { isInVerbatim, near, type Syntax, syntaxIn, VERBATIM } from "./syntax.ts";
 
@@ -135,7 +136,7 @@ function plainSigns({ before, changes, literal, meant }: Written): (at: number) 
   return (at) => {
     if (meant.has(at)) return false;
     const old = origin(at);
-    if (old === null) return literal.some(({ from, to }) => from <= at && at < to);
+    if (old === null) return literal.some(({ from, to }) => from <= at && at < to) && !isInKeptFence(before, changes, at);
     const tree = treeUpTo(before, before.doc.lineAt(old).to);
     const block = textBlockAt(tree, old);
     if (!block) return false;
@@ -152,6 +153,14 @@ function plainSigns({ before, changes, literal, meant }: Written): (at: number) 
     }
     return !known.signs.has(old);
   };
+}
+
+/** Whether new text was written into a code block that keeps its fences. A stray fence above can make that code look like words for a round. */
+function isInKeptFence(before: EditorState, changes: ChangeDesc, at: number): boolean {
+  const place = changes.invertedDesc.mapPos(at, -1);
+  const fence = fenceAt(before, place);
+  if (!fence?.body || fence.isFormula || place < fence.body.from || place > fence.body.to) return false;
+  return [fence.open, fence.close].every(({ from }) => changes.mapPos(from, 1, MapMode.TrackAfter) !== null);
 }
 
 /** Returns the positions in code that keeps both its markers. A backslash would show there. */
