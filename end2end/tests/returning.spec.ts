@@ -2,7 +2,7 @@
 import { Hands } from '../fixtures/hands.ts'
 import { longDesign } from '../fixtures/long-design.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { open } from '../fixtures/review.ts'
 import { LINE } from '../fixtures/screen.ts'
 
@@ -15,20 +15,24 @@ test('a reload, Back and Forward return to the same paragraph, and a link opens 
   await api.send(proposal, rita)
   const thread = await team.restClient(rita).comment(proposal, 'Note 9 third', 'Why?')
   const row = page.getByRole('main').getByRole('link', { name: 'Payments', exact: true })
+  /** Notes where some words stand, and returns a check that they stand there again. */
+  const notePlace = async (words: string): Promise<(after: string) => Promise<void>> => {
+    const { y } = (await hands.screen.boxOf(words))!
+    const distance = async (): Promise<number> => {
+      await hands.screen.atRest()
+      return Math.abs(((await hands.screen.boxOf(words))?.y ?? Infinity) - y)
+    }
+    return async (after) => {
+      await expect(page.locator('.pins > [data-placed]')).toHaveCount(1)
+      await expect.poll(distance, { message: `px that ${after} moves the passage in ${page.url()}` }).toBeLessThanOrEqual(LINE)
+    }
+  }
 
   for (const view of [`read?thread=${thread}`, 'write']) {
     await open(page, team, view)
     await hands.screen.expectPassage('Note 9 third')
     await hands.wheelToWords('Note 14 second', 200)
-    const { y } = (await hands.screen.boxOf('Note 14 second'))!
-    const expectPlace = async (after: string): Promise<void> => {
-      const distance = async (): Promise<number> => {
-        await hands.screen.atRest()
-        return Math.abs(((await hands.screen.boxOf('Note 14 second'))?.y ?? Infinity) - y)
-      }
-      await expect(page.locator('.pins > [data-placed]')).toHaveCount(1)
-      await expect.poll(distance, { message: `px that ${after} moves the passage in ${view}` }).toBeLessThanOrEqual(LINE)
-    }
+    const expectPlace = await notePlace('Note 14 second')
 
     await page.reload()
     await hydrated(page)
@@ -43,6 +47,24 @@ test('a reload, Back and Forward return to the same paragraph, and a link opens 
     await page.goBack()
     await expectPlace('Forward and Back')
   }
+
+  // A diagram that is drawn after the last turn of the wheel pushes the words below it down.
+  await hands.wheelToWords('That ends step 17.', 200)
+  const draw = await delayRequests(page, '**/mermaid-frame*')
+  await page.reload()
+  await hands.screen.expectPassage('That ends step 17.')
+  await expect(page.locator('.cm-diagram[data-source*=Gateway17]')).toBeVisible()
+  const stored = (): Promise<string> => page.evaluate(() => JSON.stringify(sessionStorage))
+  const before = await stored()
+  await page.mouse.wheel(0, 20)
+  await expect.poll(stored).not.toBe(before)
+  draw()
+  await hands.screen.atRest()
+  const expectPushed = await notePlace('That ends step 17.')
+  await page.goForward()
+  await expect(page.locator('.review-bar')).toHaveCount(0)
+  await page.goBack()
+  await expectPushed('Back after a late diagram')
 
   await page.goForward()
   await row.click()

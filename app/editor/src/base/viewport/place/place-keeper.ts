@@ -46,6 +46,7 @@ export class PlaceKeeper {
   constructor(text: ShownText) {
     this.#text = text;
     this.#unwatchWidth = keepOnResize(
+      text.root,
       () => this.#notePosition(),
       ({ offset, y }) => this.#hold(() => text.topAt(offset), y, false),
     );
@@ -125,7 +126,7 @@ export class PlaceKeeper {
     if (newest === this) leaveText();
   }
 
-  /** No event tells that the router is about to leave the page, so the position is stored whenever scrolling pauses. */
+  /** No event tells that the router is about to leave the page, so the position is stored whenever the text comes to rest. */
   #notePosition(): Position | null {
     const position = scrollY < 1 ? null : this.#firstVisible();
     if (!this.#text.root.isConnected) return position;

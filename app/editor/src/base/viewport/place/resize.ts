@@ -2,8 +2,8 @@
 import type { Position } from "../../contract/contract.ts";
 import { isHolding } from "./pin.ts";
 
-/** Calls `measure` whenever scrolling pauses, because the text has already wrapped anew when `resize` fires. Returns a function that stops. */
-export function keepOnResize(measure: () => Position | null, restore: (position: Position) => void): () => void {
+/** Calls `measure` whenever the text comes to rest, because it has already wrapped anew when `resize` fires. Returns a function that stops. */
+export function keepOnResize(root: Element, measure: () => Position | null, restore: (position: Position) => void): () => void {
   const abort = new AbortController();
   const options = { passive: true, signal: abort.signal };
   let position: Position | null = null;
@@ -31,9 +31,13 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   addEventListener("resize", onResize, options);
   // The next page can arrive before scrolling pauses, and Back would then return to an older position.
   addEventListener("pagehide", () => scrollY !== notedY && note(), options);
+  // A diagram that is drawn late moves the passages below without any scrolling.
+  const resized = new ResizeObserver(noteAtPause);
+  resized.observe(root);
   noteAtPause();
   return () => {
     abort.abort();
+    resized.disconnect();
     cancelAnimationFrame(frame);
   };
 }
