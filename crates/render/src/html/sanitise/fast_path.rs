@@ -12,8 +12,8 @@ const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 pub fn is_clean(html: &str) -> bool {
     let (mut open, mut rest) = (Vec::new(), html);
     while let Some((_, tag)) = split(rest, b'<') {
-        // The writer escapes `>` in attributes.
-        let Some((tag, behind)) = split(tag, b'>') else { return false };
+        // The writer escapes `<` and `>` in attributes, as the full sanitiser does.
+        let Some((tag, behind)) = split(tag, b'>').filter(|(tag, _)| !tag.contains('<')) else { return false };
         rest = behind;
         if let Some(name) = tag.strip_prefix('/') {
             if open.pop() != Some(name) {
@@ -108,6 +108,7 @@ mod tests {
             "<p id=\"a\" ></p>",
             "<p\nonclick=\"alert(1)\"></p>",
             "<p id=\"a>b\"></p>",
+            "<a href=\"<p title=\"></a>",
             "<a href=\"javascript:alert(1)\"></a>",
             "<a href=\" javascript:alert(1)\"></a>",
             "<a href=\"java&#115;cript&colon;alert(1)\"></a>",
