@@ -2,7 +2,7 @@
 import type { Position } from "../../contract/contract.ts";
 import { isHolding } from "./pin.ts";
 
-/** Calls `measure` whenever the text comes to rest, because it has already wrapped anew when `resize` fires. Returns a function that stops. */
+/** Calls `measure` whenever the text comes to rest, because lines have already wrapped anew when `resize` fires. Returns a function that stops. */
 export function keepOnResize(root: Element, measure: () => Position | null, restore: (position: Position) => void): () => void {
   const abort = new AbortController();
   const options = { passive: true, signal: abort.signal };
