@@ -112,6 +112,19 @@ test('the wheel moves the editor’s text by just its turn, also beside the text
   }
 })
 
+test('a jump far into the editor shows previews without waiting for the parser in the background', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Payments', DESIGN)
+  await page.addInitScript(() => (window.requestIdleCallback = () => 0))
+  await open(page, team, 'write')
+  await expect(editor(page)).toContainText('Part 1 describes')
+  // With the clock stopped, a busy machine parses as far as an idle one.
+  await page.clock.setFixedTime(Date.now())
+  await page.locator('.outline-list').getByRole('link', { name: 'Part 37', exact: true }).click()
+  await editor(page).getByText('Note 37 third').waitFor()
+  expect(await editor(page).textContent()).not.toContain('```mermaid')
+})
+
 test('a second round opens at its first point, and a key settles only a passage on the screen', { tag: '@prove' }, async ({ team }) => {
   const [author, { page, email }] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const [ann, rita, hands] = [team.restClient(author.email), team.restClient(email), new Hands(page)]

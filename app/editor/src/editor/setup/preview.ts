@@ -14,10 +14,12 @@ import { isLive } from "../basics/is-live.ts";
 import { inlinePreview } from "../preview/inline/inline.ts";
 import { openLinks } from "../preview/open-link.ts";
 import { prompts } from "../preview/html-comments/prompts.ts";
+import { parseForView } from "../../markdown/syntax/parse-for-view.ts";
 import { previewStyle } from "../preview/style.ts";
 
 const live: Extension = [
   isLive.of(true),
+  parseForView,
   inlinePreview,
   blockPreview,
   gridPreview,
