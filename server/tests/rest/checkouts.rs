@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Command;
 
+use model::token::Scope;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
@@ -36,7 +37,12 @@ struct Checkout<'a> {
 
 impl<'a> Checkout<'a> {
     async fn new(world: &'a World, files: &[(&str, &str)]) -> Self {
-        let mut checkout = Self { world, laptop: Laptop::new(world).await, proposal: String::new(), file: FILE.into() };
+        Self::with_token(world, &world.ada_with(Scope::Agent).await.token, files).await
+    }
+
+    /// A long run shares one token, because an account may have only 100.
+    async fn with_token(world: &'a World, token: &str, files: &[(&str, &str)]) -> Self {
+        let mut checkout = Self { world, laptop: Laptop::with_token(world, token).await, proposal: String::new(), file: FILE.into() };
         checkout.laptop.write(".gitconfig", "[user]\nname = Ada\nemail = ada@example.org\n");
         checkout.laptop.write(".gitignore", "/.*\n");
         for (file, text) in files {

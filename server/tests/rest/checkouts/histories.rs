@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use model::token::Scope;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
@@ -61,11 +62,12 @@ async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool
     let (count, first) = cases("QUORUM_CHECKOUTS", 1);
     let world = World::new(db).await;
     let admin = world.admin().await.person;
+    let token = world.ada_with(Scope::Agent).await.token;
     for seed in first..first + count {
         let mut writer = Writer { random: StdRng::seed_from_u64(seed), written: Vec::new(), deleted: BTreeSet::new() };
         let text = format!("# Plan\n\n{}\n", [(); 6].map(|()| writer.paragraph()).join("\n\n"));
         let file = format!("docs{seed}/plan.md");
-        let checkout = Checkout { file: file.clone(), ..Checkout::new(&world, &[(&file, &text)]).await };
+        let checkout = Checkout { file: file.clone(), ..Checkout::with_token(&world, &token, &[(&file, &text)]).await };
         let mut history = History { checkout, writer, buffer: None, seen: words(&text), log: format!("seed {seed}") };
         history.add_other_files().await;
         for round in 0..STEPS {
@@ -89,10 +91,11 @@ async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool
 async fn no_words_vanish_from_a_checkout_of_an_old_copy(db: PgPool) {
     let (count, first) = cases("QUORUM_CHECKOUTS", 3);
     let world = World::new(db).await;
+    let token = world.ada_with(Scope::Agent).await.token;
     for seed in first..first + count {
         let mut writer = Writer { random: StdRng::seed_from_u64(seed), written: Vec::new(), deleted: BTreeSet::new() };
         let mut versions = vec![format!("# Plan {seed}\n\n{}\n", [(); 6].map(|()| writer.paragraph()).join("\n\n"))];
-        let (mut checkout, design) = (Checkout::new(&world, &[(FILE, &versions[0])]).await, seed - first + 1);
+        let (mut checkout, design) = (Checkout::with_token(&world, &token, &[(FILE, &versions[0])]).await, seed - first + 1);
         world.approve_and_merge(&checkout.proposal).await;
         for last in 0..2 {
             versions.push(writer.edit(&versions[last]));
