@@ -60,6 +60,7 @@ async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) 
         }
         let World { service, di, eve, .. } = &scene.world;
         joined += usize::from(service.call(di, RemoveMember { team: SLUG.into(), account: eve.account }).await.is_ok());
+        service.rooms().shutdown().await;
     }
     assert!(count < 5 || (shared > 0 && joined > 0), "too little was tried: {shared} shared answers and {joined} newcomers");
     assert!(count < 5 || (met.len() >= 7 && emails > 0), "too little was tried: {met:?} and {emails} e-mails");

@@ -120,7 +120,9 @@ impl Story {
         self.now.to_offset(offset!(+9)).date()
     }
 
-    fn pass(&mut self, time: Duration) {
+    /// Stops the service of the earlier time, which would otherwise go on polling the database.
+    async fn pass(&mut self, time: Duration) {
+        self.world.service.rooms().shutdown().await;
         self.now += time;
         self.world = self.world.at(self.now);
     }
@@ -229,7 +231,7 @@ impl Story {
     /// Does one thing to a design that has not moved. It prefers what leads to a rare situation that was not `seen` yet.
     async fn step(&mut self, seen: &BTreeSet<&str>) {
         let hours = self.random.random_range(1..40);
-        self.pass(Duration::hours(hours));
+        self.pass(Duration::hours(hours)).await;
         let here: Vec<usize> = (0..self.lives.len()).filter(|index| self.lives[*index].moved_to.is_none()).collect();
         let is_successor =
             |life: &Life| self.lives.iter().any(|other| other.end.as_ref().is_some_and(|end| end.successor == Some(life.number)));
@@ -284,7 +286,7 @@ async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
         let (now, draft) = (time::macros::datetime!(2090-03-01 12:00 UTC), world.draft_proposal().await);
         let mut story = Story { world, now, lives: Vec::new(), random: StdRng::seed_from_u64(seed), written: 0, moves: 0, draft };
         for _ in 0..DESIGNS {
-            story.pass(Duration::HOUR);
+            story.pass(Duration::HOUR).await;
             story.create().await;
         }
         for _ in 0..STEPS {
@@ -293,6 +295,7 @@ async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
             places::check_all(&story).await;
             seen.extend(story.situations());
         }
+        story.world.service.rooms().shutdown().await;
     }
     assert!((first_seed, cases) != (1, 3) || seen.len() == 9, "the generator reached only {seen:?}");
 }
