@@ -48,20 +48,21 @@ pub fn nearest<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str) -> O
     nearest_with_past(texts, file, &[])
 }
 
-/// Like [`nearest`], for a file whose earlier texts are known. The author can only have deleted words that the file once had.
+/// Like [`nearest`], for a file whose earlier texts are known. The author can only have deleted or reworded words that the file once had.
 pub fn nearest_with_past<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str, past: &[String]) -> Option<usize> {
     let (own, lines) = (phrases(file), file.lines().collect::<HashSet<_>>());
     let seen: Vec<Phrase> = past.iter().flat_map(|text| phrases(text)).chain(own.iter().copied()).collect();
     let texts: Vec<(&String, Vec<Phrase>)> = texts.into_iter().map(|text| (text, phrases(text))).collect();
     let before_new_words: HashSet<_> =
         gaps(&own, texts.iter().flat_map(|(_, phrases)| phrases)).into_iter().map(|(before, _)| before).collect();
-    let is_reworded = |(before, words): (Option<Phrase>, usize)| words <= MAX_REWORDED && before_new_words.contains(&before);
-    let loss = |(before, words)| if is_reworded((before, words)) { words } else { LOSS_WEIGHT * words };
+    let loss = |(before, words): (Option<Phrase>, usize)| {
+        let is_reworded = words <= MAX_REWORDED && before_new_words.contains(&before);
+        if is_reworded { words } else { LOSS_WEIGHT * words }
+    };
     let distance = |index: &usize| {
         let (text, other) = &texts[*index];
         let words: usize = gaps(other, &own).into_iter().map(loss).chain(gaps(&own, other).into_iter().map(|(_, words)| words)).sum();
-        let unseen = if past.is_empty() { Vec::new() } else { gaps(other, &seen) };
-        let unseen_words: usize = unseen.into_iter().filter(|gap| !is_reworded(*gap)).map(|(_, words)| words).sum();
+        let unseen_words: usize = if past.is_empty() { 0 } else { gaps(other, &seen).into_iter().map(loss).sum() };
         // The lines decide between texts that differ only in punctuation.
         (*text != file, unseen_words, words, text.lines().filter(|line| !lines.contains(line)).count())
     };
@@ -102,5 +103,14 @@ mod tests {
         let texts = [first.clone(), format!("{file}\nBackups run daily.\n")];
         assert_eq!(nearest_with_past(&texts, file, &[first]), Some(0));
         assert_eq!(nearest_with_past(&texts, file, &texts), Some(1));
+    }
+
+    #[test]
+    fn a_word_that_the_file_never_had_was_not_reworded() {
+        let first = "# Ledger\n\nEvery payment is written twice.\n".to_owned();
+        let file = format!("{first}\nOne table holds the entries of all payments.\n");
+        let texts = [first.clone(), file.replace("holds", "keeps")];
+        assert_eq!(nearest_with_past(&texts, &file, &[first]), Some(0));
+        assert_eq!(nearest_with_past(&texts, &file, &texts), Some(1));
     }
 }

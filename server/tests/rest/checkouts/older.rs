@@ -105,10 +105,12 @@ async fn a_deliberate_change_arrives(db: PgPool) {
 #[testkit::test(slow)]
 async fn a_commit_that_was_never_pushed_does_not_undo_its_pushed_correction(db: PgPool) {
     let world = World::new(db).await;
-    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
-    play(&checkout, "I add; commit; I stops>delays; push; git clean -fdx .quorum; push; git restore .").await;
-    assert!(checkout.quorum("push").await["conflicts"].is_array());
-    assert_eq!(checkout.live().await, TEXT.to_owned() + &SECTION.replace("stops", "delays"));
+    for steps in ["git clean -fdx .quorum; push; git restore .", "clone"] {
+        let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+        play(&checkout, &format!("I add; commit; I stops>delays; push; {steps}")).await;
+        assert!(checkout.quorum("push").await["conflicts"].is_array(), "{steps}");
+        assert_eq!(checkout.live().await, TEXT.to_owned() + &SECTION.replace("stops", "delays"), "{steps}");
+    }
 }
 
 #[testkit::test(slow)]
