@@ -17,6 +17,9 @@ use crate::rooms::support::World;
 const READERS: usize = 500;
 const SLOW: usize = 500;
 
+/// The number of connections that are opened between two writes. The server closes a connection that has read nothing for a minute.
+const BATCH: usize = 50;
+
 /// The size of the text, and so of a frame, in bytes.
 const TEXT: usize = 16 << 10;
 /// Frames between two progress checks, few enough that active readers do not fall behind.
@@ -74,8 +77,13 @@ async fn five_hundred_clients_that_never_read_are_closed_without_affecting_other
     let process =
         Process::start_with(&db, &[("QUORUM_SOCKETS_PER_ACCOUNT", "2000"), ("QUORUM_SOCKET_BYTES_PER_SECOND", "1000000000")]).await;
     let address = format!("{}/sync/{}?token={token}&acks=1", process.socket_url(), world.document);
-    let mut ada = connect(&address, 1).await.remove(0);
-    let (slow, mut readers) = (connect(&address, SLOW).await, connect(&address, READERS).await);
+    let slow = connect(&address, SLOW).await;
+    let (mut ada, mut readers) = (connect(&address, 1).await.remove(0), Vec::new());
+    for opened in (BATCH..=READERS).step_by(BATCH) {
+        readers.extend(connect(&address, BATCH).await);
+        write(&mut ada, opened).await;
+        wait_for_length(&mut readers, opened).await;
+    }
 
     let before = process.resident_bytes();
     let (mut peak, mut round, mut bytes) = (before, 0, 0);
@@ -104,8 +112,7 @@ async fn five_hundred_clients_that_never_read_are_closed_without_affecting_other
         assert!([4509, 1006].contains(&code), "{code}");
         told += usize::from(code == 4509);
         readers.push(Client::connect(&address, client.doc).await);
-        if readers.len().is_multiple_of(50) {
-            // Gives the readers something to read, or they would time out for silence too.
+        if readers.len().is_multiple_of(BATCH) {
             bytes += 1;
             write(&mut ada, bytes).await;
             wait_for_length(&mut readers, bytes).await;
