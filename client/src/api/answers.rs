@@ -5,6 +5,7 @@ use std::ops::Deref;
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 /// An answer that is written again with all its fields, also those that `T` does not have.
@@ -72,6 +73,8 @@ pub struct ListedProposal {
     pub title: String,
     pub why: String,
     pub state: String,
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub created: Option<OffsetDateTime>,
 }
 
 /// Returns what a design is. Its `state` alone is `proposed` also after a rejection.

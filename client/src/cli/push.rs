@@ -217,7 +217,9 @@ async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files:
     let mut link = Link::new(&api, files, api.place(name).await?, None, String::new());
     let place = link.place();
     match api.accepted_text(&place).await {
-        Err(error) if error.code == "not-accepted-yet" => link.resume(&checkout.root, &identity::load_texts(&api, &place).await?)?,
+        Err(error) if error.code == "not-accepted-yet" => {
+            link.resume(&api, &checkout.root, &identity::load_texts(&api, &place).await?).await?;
+        }
         accepted => {
             link.base = accepted?;
             if !is_forced {

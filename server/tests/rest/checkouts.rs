@@ -59,10 +59,16 @@ impl<'a> Checkout<'a> {
 
     /// Returns whether git succeeded.
     fn git(&self, command: &str) -> bool {
+        self.git_with(&[], command)
+    }
+
+    /// `settings` are environment variables, such as `NAME=value`.
+    fn git_with(&self, settings: &[&str], command: &str) -> bool {
         let home = self.laptop.0.path();
         // To search a PATH of the child's own, Rust would fork this large process, which takes longer than git.
         let mut git = Command::new("/usr/bin/env");
-        git.arg("git")
+        git.args(settings)
+            .arg("git")
             .args(command.split(' '))
             .current_dir(home)
             .env_clear()

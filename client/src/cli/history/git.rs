@@ -5,6 +5,7 @@ use std::path::Path;
 
 use model::source;
 use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
 
 use crate::cli::archives::git::Git;
 use crate::cli::files::{JoinedText, LinkedFile};
@@ -70,6 +71,12 @@ impl<'a> Tracked<'a> {
 
     pub fn staged(&self) -> Option<JoinedText> {
         self.text("")
+    }
+
+    /// Returns the files as they were committed before `moment`. Git counts whole seconds, so the moment's own second is left out.
+    pub fn before(&self, moment: OffsetDateTime) -> Option<JoinedText> {
+        let limit = format!("--min-age={}", moment.unix_timestamp() - 1);
+        self.text(&self.git.text(&["rev-list", "-1", &limit, "HEAD"]).ok().filter(|commit| !commit.is_empty())?)
     }
 
     pub fn since(&self, mark: &Mark, files: &JoinedText) -> Option<Traces<'_>> {

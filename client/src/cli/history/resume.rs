@@ -7,10 +7,11 @@ use archive::{ExchangedText, export};
 use model::picture::PictureMap;
 
 use super::git::Tracked;
-use super::wording::{Wording, passages};
+use super::wording::{Wording, is_related, passages};
 use super::{Version, mistakes};
 use crate::Result;
-use crate::api::answers::ProposalRef;
+use crate::api::Api;
+use crate::api::answers::{Proposal, ProposalRef};
 use crate::cli::checkout::Link;
 use crate::cli::files::{Files, JoinedText};
 use crate::cli::identity::site::Site;
@@ -18,18 +19,21 @@ use crate::cli::pictures;
 
 impl Link {
     /// Sets the base and the proposal from the texts that the server has, of which there is at least one.
-    pub fn resume(&mut self, root: &Path, known: &[ExchangedText]) -> Result<()> {
+    pub async fn resume(&mut self, api: &Api, root: &Path, known: &[ExchangedText]) -> Result<()> {
         let files = Files::read(root, &self.files, &known[known.len() - 1].text)?.joined();
+        let past: Vec<String> = Site::at(root).committed(&self.files)?.into_iter().map(|files| files.text).collect();
+        // Files that a commit had exactly as they were exchanged descend from no older text.
+        let was_committed = as_written(known.iter().map(|known| &known.text), &files).iter().any(|text| past.contains(text));
+        let older = if was_committed { None } else { self.find_older_commit(api, root, &known[0]).await? };
         // The files follow an amendment only if they have its changes.
         let accepted = known.iter().rfind(|known| known.proposal.is_none());
         let is_own = |known: &&ExchangedText| {
             known.proposal.is_none() || accepted.is_none_or(|accepted| has_changes(&accepted.text, &known.text, &files.text))
         };
-        let known: Vec<ExchangedText> = known.iter().filter(is_own).cloned().collect();
+        let known: Vec<ExchangedText> = older.into_iter().chain(known.iter().filter(is_own).cloned()).collect();
         let texts = as_written(known.iter().map(|known| &known.text), &files);
         // What the files lack of the staged text, their author has deleted.
         let staged = Tracked::open(root, &self.files).and_then(|tracked| tracked.staged());
-        let past: Vec<String> = Site::at(root).committed(&self.files)?.into_iter().map(|files| files.text).collect();
         let (mut own, mut found) = (Vec::new(), 0);
         let working = Wording::of(&files);
         for files in staged.into_iter().chain([files.clone()]) {
@@ -55,6 +59,19 @@ impl Link {
         self.history.first_commit.clone_from(&self.repository);
         pictures::recognise(self, root, &files, &known);
         Ok(())
+    }
+
+    /// Returns the files as they were committed before the design began, because the first push may have had uncommitted changes.
+    async fn find_older_commit(&self, api: &Api, root: &Path, oldest: &ExchangedText) -> Result<Option<ExchangedText>> {
+        let Some(first) = api.list_proposals(&self.place()).await?.pop() else { return Ok(None) };
+        let committed = first.created.and_then(|created| Tracked::open(root, &self.files)?.before(created));
+        let Some(files) = committed.filter(|files| files.text != oldest.text && is_related(&files.text, &oldest.text)) else {
+            return Ok(None);
+        };
+        // An imported design is older than its first proposal.
+        let is_origin =
+            oldest.proposal.is_some() || api.get::<Proposal>(&format!("/proposals/{}", first.id)).await?.merged_version == Some(1);
+        Ok(is_origin.then(|| ExchangedText { text: files.text, ..oldest.clone() }))
     }
 }
 

@@ -106,7 +106,7 @@ async fn recognise(api: &Api, team: &str, checkout: &mut Checkout, file: &Path) 
     // A shallow clone does not know its first commit.
     let mut names = inventory.designs.iter().filter(|design| design.number == found.number).flat_map(|design| &design.ties.names);
     link.repository = repository.clone().or_else(|| names.find(|name| name.paths == found.paths)?.repository.clone());
-    link.resume(&checkout.root, texts)?;
+    link.resume(api, &checkout.root, texts).await?;
     checkout.remember(&link)?;
     warn(&format!("{} is the file of D-{}.", file.display(), found.number));
     Ok(Some(link))

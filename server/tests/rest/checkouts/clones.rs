@@ -39,6 +39,30 @@ async fn a_renamed_or_cloned_file_is_the_same_design_and_removes_nothing(db: PgP
 }
 
 #[testkit::test(slow)]
+async fn a_clone_keeps_what_the_first_push_had_beyond_the_commit(db: PgPool) {
+    let world = World::new(db).await;
+    let pushed = TEXT.replace("holds", "keeps") + SECTION;
+    for (steps, is_merged, kept) in [
+        ("clone", false, pushed.clone()),
+        ("clone", true, pushed.clone()),
+        ("git restore .; I night>noon; commit; clone", false, pushed.replace("night", "noon")),
+        ("commit; I delete; commit; clone", false, pushed.replace(SECTION, "")),
+    ] {
+        let checkout = Checkout::new(&world, &[("spec.md", "# Spec\n\nMoney moves at once.\n")]).await;
+        checkout.laptop.write(FILE, TEXT);
+        assert!(checkout.git("add --all") && checkout.git_with(&["GIT_COMMITTER_DATE=2020-01-01T12:00:00Z"], "commit --amend --no-edit"));
+        checkout.laptop.write(FILE, &pushed);
+        let proposal = checkout.laptop.push(&[FILE]).await;
+        if is_merged {
+            world.approve_and_merge(&proposal).await;
+        }
+        play(&checkout, steps).await;
+        checkout.edit("twice", "once");
+        assert_eq!(checkout.proposed("push").await, kept.replace("twice", "once"), "{steps}");
+    }
+}
+
+#[testkit::test(slow)]
 async fn a_file_that_went_back_and_was_renamed_removes_nothing(db: PgPool) {
     let world = World::new(db).await;
     for steps in [
