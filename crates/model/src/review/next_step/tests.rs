@@ -81,6 +81,10 @@ fn an_author_is_told_what_the_proposal_needs_from_them() {
             "Next: send revision 2",
         ),
         (StepFacts { points: vec![points(ADA, 1)], ..with_bo() }, "Waiting for Bo to review revision 1"),
+        (
+            StepFacts { points: vec![OpenPoints { assignee: Some(person(BO)), ..points(CY, 1) }], ..with_bo() },
+            "Waiting for Bo to answer 1 comment",
+        ),
         (StepFacts { verdicts: vec![given(CY, RequestChanges, 1)], ..with_bo() }, "Next: make the requested changes"),
         (StepFacts { obstacle: Some(Obstacle::Check), ..with_bo() }, "Next: do the things that are left"),
         (StepFacts { obstacle: Some(Obstacle::Objection), ..sent() }, "Next: do the things that are left"),

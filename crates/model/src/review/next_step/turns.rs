@@ -48,12 +48,13 @@ impl StepFacts {
         // Authors who edit or answer hold nothing up until somebody has requested changes.
         let is_with_authors =
             urgent.is_some_and(|step| step != Step::Send || self.is_outdated) || (self.objections().next().is_some() && !self.is_overdue);
-        let before = turns.len();
-        add(&mut turns, Step::Review, &self.reviewers());
-        let is_reviewed = turns.len() > before;
-        if is_reviewed && !is_with_authors {
+        let (before, reviewers) = (turns.len(), self.reviewers());
+        add(&mut turns, Step::Review, &reviewers);
+        if turns.len() > before && !is_with_authors {
             turns.rotate_right(1);
         }
+        // A reviewer who has to answer a point first is still going to review.
+        let is_reviewed = !reviewers.is_empty();
         add(&mut turns, Step::Check, self.points.iter().filter(|points| points.is_answered).filter_map(|points| points.by.as_ref()));
         let rest = match self.obstacle {
             Some(Obstacle::Approval) if !is_reviewed => Some(Step::AskReviewer),
