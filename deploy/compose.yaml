@@ -1,4 +1,4 @@
-# Quorum, PostgreSQL and Caddy on one machine. Put this file and Caddyfile in a folder of their own, then:
+# Quorum, its nightly backups, PostgreSQL and Caddy on one machine. Put this file and Caddyfile in a folder of their own, then:
 #
 #   docker load --input quorum-*-docker-amd64.tar   # the image of `make package`, or its arm64 twin
 #   chmod 700 .                                     # the folder protects the password, which both containers' users must read
@@ -19,7 +19,7 @@ x-service: &service
     driver: local
 
 services:
-  quorum:
+  quorum: &quorum
     <<: *service
     image: localhost/quorum:${QUORUM_VERSION:-0.1.0}
     depends_on:
@@ -44,6 +44,17 @@ services:
       test: [CMD, /usr/bin/quorum, ready]
       interval: 10s
       start_period: 60s
+
+  # Keeps the newest 14 backups in a volume. Copy them to another machine: this disk can fail together with the database.
+  backup:
+    <<: *quorum
+    command: [backup, /var/backups/quorum, --nightly, --keep, "14"]
+    depends_on:
+      quorum:
+        condition: service_healthy
+    volumes: ["backups:/var/backups/quorum"]
+    healthcheck:
+      disable: true
 
   db:
     <<: *service
@@ -89,6 +100,7 @@ networks:
 
 volumes:
   db:
+  backups:
   caddy:
 
 configs:

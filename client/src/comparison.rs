@@ -30,7 +30,7 @@ pub async fn describe(api: &Api, place: &DesignRef, part: Option<TextName>, Side
     let found = api.find_proposal(place, find_part(api, place, part, from.as_deref()).await?).await?;
     let proposal: Proposal = api.get(&format!("/proposals/{}", found.id)).await?;
     // A merged proposal is shown as it was merged, whatever has been accepted since.
-    let from = from.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "accepted".into(), |version| format!("v{}", version - 1)));
+    let from = from.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "accepted".into(), |_| format!("v{}", proposal.base)));
     let to = to.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "live".into(), |version| format!("v{version}")));
     let sides = query(&[("from", Some(from.as_str())), ("to", Some(to.as_str()))]);
     let answer: WithJson<TextDiff> = api.get(&format!("/proposals/{}/comparison?{sides}", found.id)).await?;

@@ -1,4 +1,4 @@
-// After a restore from a backup, browsers send back the text that the backup lacks, and an admin names its authors.
+// After a restore from a backup, an operator opens the server, browsers send back the text that the backup lacks, and an admin names its authors.
 import { readFile } from 'node:fs/promises'
 import { audit, expect, freshServer, test as base } from '../fixtures/quorum.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
@@ -8,9 +8,11 @@ import { editor, exportedText, hydrated, openChecks, openVerdict, saved, status,
 const test = base.extend({ quorum: [freshServer, { scope: 'worker' }] })
 
 test('text written after the backup comes back, and approvals wait until an admin names its authors', async ({ team, quorum, servers }, info) => {
-  team.allowErrors(/status of (404|409|503)/)
+  team.allowErrors(/status of (404|409|503)|response code: 503/)
   const [ann, ben] = [await team.signInAs('Ann'), await team.signInAs('Ben')]
   const [admin, rita] = [await team.signInAs('Ada Admin', 'admin'), await team.signInAs('Rita', 'commenter')]
+  quorum.sql(`update accounts set operator = true where email = '${admin.email}'`)
+  const leaver = await team.signInAs('Lee')
   const api = team.restClient(ann.email)
   const ledger = await api.createDesign('Ledger', '# Ledger\n\n')
   const [write, review] = [writeUrl(team, ledger), writeUrl(team, ledger).replace(/write$/, 'review')]
@@ -36,15 +38,37 @@ test('text written after the backup comes back, and approvals wait until an admi
   await ann.page.goto('/settings')
   // Rita reads a revision that the backup lacks.
   await api.send(ledger.proposal)
-  quorum.sql("update revisions set created_at = created_at - interval '1 minute'")
   await rita.page.goto(review)
   await hydrated(rita.page)
   await expect(await openVerdict(rita.page)).toContainText('Your review of revision 1')
 
+  quorum.command('account', 'suspend', '--email', leaver.email)
+  await expect.poll(() => quorum.output).toContain('action="suspended"')
+  const log = { name: 'quorum.log', mimeType: 'text/plain', buffer: Buffer.from(quorum.output) }
   await servers.interrupt(quorum, 'SIGKILL')
   quorum.emptyDatabase()
   quorum.command('restore', backup)
   await quorum.start()
+
+  // Nobody but the operator comes in, and no browser removes anything meanwhile.
+  await ann.page.reload()
+  await expect(ann.page.getByRole('heading', { name: 'Quorum is closed for now' })).toBeVisible()
+  await audit(ann.page)
+  await admin.page.goto('/')
+  await admin.page.getByRole('link', { name: 'Open it…' }).click()
+  const choosing = admin.page.waitForEvent('filechooser')
+  await hydrated(admin.page)
+  await admin.page.getByRole('button', { name: 'Choose the log…' }).click()
+  await (await choosing).setFiles(log)
+  await expect(admin.page.getByRole('list', { name: 'Changes to repeat' }).getByRole('listitem')).toHaveText([new RegExp(`Account suspended.*${leaver.email}`)])
+  await admin.page.getByLabel('Somebody else’s e-mail address').fill(ann.email)
+  await admin.page.getByRole('button', { name: 'Admit', exact: true }).click()
+  await expect(admin.page.getByText('Admitted', { exact: true })).toBeVisible()
+  await audit(admin.page)
+  await ann.page.reload()
+  await admin.page.getByRole('button', { name: 'Open to everybody' }).click()
+  await expect(admin.page.getByText('It is open to everybody.')).toBeVisible()
+  await expect(admin.page.getByRole('link', { name: 'Open it…' })).toBeHidden()
 
   // Ben's open page sends back Ann's words too.
   await ben.context.setOffline(false)
@@ -63,9 +87,9 @@ test('text written after the backup comes back, and approvals wait until an admi
   await saved(ben.page)
   expect(await exportedText(ann.page)).toBe('# Ledger\n\nIn the backup. By Ann. By Ben. Alone. And on.')
 
-  // Another text is revision 1 now, and Rita has not seen it.
+  // The number of the revision that Rita has read is not given out again.
   await expect(rita.page.locator('.bar-status')).toHaveText('Draft')
-  expect(await api.send(ledger.proposal)).toBe(1)
+  expect(await api.send(ledger.proposal)).toBe(101)
   const verdict = await openVerdict(rita.page)
   await verdict.getByRole('radio', { name: /^Approve/ }).check()
   await verdict.getByRole('button', { name: 'Approve' }).click()
@@ -73,14 +97,14 @@ test('text written after the backup comes back, and approvals wait until an admi
   await rita.page.reload()
   await hydrated(rita.page)
   await submitReview(rita.page, 'Approve', 'Fine.')
-  await expect(await openChecks(rita.page)).toContainText('Rita approved revision 1.')
+  await expect(await openChecks(rita.page)).toContainText('Rita approved revision 101.')
 
   await admin.page.goto(review)
   await hydrated(admin.page)
   const gate = (await openChecks(admin.page)).getByRole('region', { name: 'Things left' })
   await expect(gate.getByText('Not met:')).toHaveCount(1)
   await expect(gate).toContainText('the browser of Ben sent back text that the backup lacked')
-  await expect(api.merge(ledger.proposal, 1)).rejects.toThrow('gate-not-met')
+  await expect(api.merge(ledger.proposal, 101)).rejects.toThrow('gate-not-met')
   await gate.getByText('Name the authors', { exact: true }).click()
   const emails = gate.getByLabel(/^E-mail addresses/)
   await expect(emails).toHaveValue(ben.email)
@@ -88,7 +112,7 @@ test('text written after the backup comes back, and approvals wait until an admi
   await audit(admin.page)
   await gate.getByRole('button', { name: 'Record as authors' }).click()
   await expect(gate).toContainText('Nothing left to do')
-  await api.merge(ledger.proposal, 1)
+  await api.merge(ledger.proposal, 101)
   await admin.page.goto(`/teams/${team.slug}/designs/1/history`)
   await expect(admin.page.getByText('recorded that Ann and Ben wrote the text that the backup lacked')).toBeVisible()
 })

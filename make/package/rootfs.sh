@@ -17,5 +17,7 @@ done
 cat usr/share/ca-certificates/mozilla/*.crt >etc/ssl/certs/ca-certificates.crt
 echo 'quorum:x:65532:65532::/nonexistent:/usr/sbin/nologin' >etc/passwd
 echo 'quorum:x:65532:' >etc/group
+# A new Docker volume takes its owner and its mode from this folder.
+install -d -m 700 -o 65532 -g 65532 var/backups/quorum
 # The first two are copies from the machine that builds.
 rm -rf etc/hostname etc/resolv.conf root

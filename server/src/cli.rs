@@ -24,6 +24,7 @@ mod picture;
 mod probe;
 mod provider;
 mod ready;
+mod recovery;
 mod serve;
 mod settings;
 mod sign_in;
@@ -76,6 +77,9 @@ enum Command {
     ///
     /// Exits with 0 if all is well, 1 if the data was restored but already had faults, and 2 if the restore failed.
     Restore(backup::restore::RestoreArgs),
+    /// After a restore: list the lost changes of access, admit people, and open the server
+    #[command(subcommand)]
+    Recovery(recovery::RecoveryCommand),
     /// Create, suspend and erase accounts, set passwords and release e-mail addresses
     #[command(subcommand)]
     Account(account::AccountCommand),
@@ -145,6 +149,7 @@ pub async fn run(cli: Cli, site: fn() -> Site) -> ExitCode {
         Command::Migrate(arguments) => migrate::run(&cli.database, arguments).await,
         Command::Backup(arguments) => Box::pin(backup::run(&cli.database, arguments)).await,
         Command::Restore(arguments) => Box::pin(backup::restore::run(&cli.database, arguments)).await,
+        Command::Recovery(command) => Box::pin(recovery::run(&cli.database, command)).await.map(done),
         Command::Account(command) => Box::pin(account::run(&cli.database, command)).await.map(done),
         Command::Provider(command) => provider::run(&cli.database, command).await.map(done),
         Command::SignIn(command) => sign_in::run(&cli.database, command).await.map(done),

@@ -3,7 +3,8 @@
 
 pub mod assets;
 pub mod body;
-pub mod company_sign_in;
+pub mod closed;
+mod company_sign_in;
 pub mod continue_as;
 mod cookies;
 pub mod credential;

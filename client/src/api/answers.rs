@@ -5,7 +5,6 @@ use std::ops::Deref;
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
-use time::OffsetDateTime;
 use uuid::Uuid;
 
 /// An answer that is written again with all its fields, also those that `T` does not have.
@@ -73,8 +72,6 @@ pub struct ListedProposal {
     pub title: String,
     pub why: String,
     pub state: String,
-    #[serde(default, with = "time::serde::rfc3339::option")]
-    pub created: Option<OffsetDateTime>,
 }
 
 /// Returns what a design is. Its `state` alone is `proposed` also after a rejection.
@@ -103,6 +100,7 @@ pub struct Proposal {
     pub state: String,
     pub status: String,
     pub edited: bool,
+    pub base: i32,
     pub merged_version: Option<i32>,
     pub close_reason: Option<String>,
     pub open_threads: u32,

@@ -64,6 +64,7 @@ pub struct Correction {
 
 #[derive(Deserialize)]
 pub struct FirstDecision {
+    pub version: i32,
     pub summary: String,
     pub approvers: Vec<String>,
     pub imported: bool,

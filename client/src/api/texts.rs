@@ -140,10 +140,23 @@ impl Api {
 
     /// Newest first.
     pub(crate) async fn list_proposals(&self, place: &DesignRef) -> Result<Vec<ListedProposal>> {
+        self.get_all_pages(&format!("{}/proposals", place.path())).await
+    }
+
+    /// Lists the numbers of the accepted versions, oldest first. A restore leaves gaps in them.
+    pub(crate) async fn list_versions(&self, place: &DesignRef) -> Result<Vec<i32>> {
+        #[derive(serde::Deserialize)]
+        struct Decision {
+            version: i32,
+        }
+        let decisions: Vec<Decision> = self.get_all_pages(&format!("{}/decisions", place.path())).await?;
+        Ok(decisions.into_iter().rev().map(|decision| decision.version).collect())
+    }
+
+    async fn get_all_pages<T: serde::de::DeserializeOwned>(&self, path: &str) -> Result<Vec<T>> {
         let (mut all, mut after) = (Vec::new(), None::<String>);
         loop {
-            let path = format!("{}/proposals?{}", place.path(), query(&[("after", after.as_deref())]));
-            let page: List<ListedProposal> = self.get(&path).await?;
+            let page: List<T> = self.get(&format!("{path}?{}", query(&[("after", after.as_deref())]))).await?;
             all.extend(page.items);
             after = page.next;
             if after.is_none() {

@@ -51,12 +51,13 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
         let why = why.map_or_default(|listed| format!("\n{}", detail.said("The reason for it", &listed.why)));
         format!("**The proposal**\n\n{}{why}", super::proposal(one))
     });
+    let earlier_summary = standing.earlier_summary.as_ref().filter(|one| decision.as_ref().is_none_or(|first| one.version > first.version));
     let parts = [
         Some(state(overview, detail)),
         standing.today.as_ref().and_then(progress),
         standing.current_summary.as_ref().map(|one| summarised(if has_ended { "Last summary" } else { "Current summary" }, one, detail)),
         decision.as_ref().map(|decision| first_decision(decision, detail)),
-        standing.earlier_summary.as_ref().filter(|one| one.version > 1).map(|one| summarised("Earlier summary", one, detail)),
+        earlier_summary.map(|one| summarised("Earlier summary", one, detail)),
         refusal.as_ref().map(|refusal| refused(refusal, detail)),
         detail.list("Risks", risks.iter().rev().filter(|one| one.retired.is_none()).map(|one| risk(one, detail))),
         detail.list("Retired risks", risks.iter().rev().filter(|one| is_full && one.retired.is_some()).map(|one| risk(one, detail))),
@@ -116,7 +117,7 @@ fn progress(Today { version, end, built, review_by, overdue, .. }: &Today) -> Op
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-fn first_decision(FirstDecision { summary, approvers, imported, at }: &FirstDecision, detail: Detail) -> String {
+fn first_decision(FirstDecision { summary, approvers, imported, at, .. }: &FirstDecision, detail: Detail) -> String {
     let lead = match (imported, approvers.is_empty()) {
         (true, _) => format!("Imported as accepted on {}, without votes", day(at)),
         (false, true) => format!("Decided on {}", day(at)),

@@ -103,6 +103,17 @@ pub fn remove_older(newest: &Path, keep: usize, missing: &[Missing]) -> io::Resu
     Ok((others.len(), holders))
 }
 
+/// Returns whether a folder has a backup that began at `since` or later.
+pub fn has_backup_since(folder: &Path, since: OffsetDateTime) -> io::Result<bool> {
+    for entry in fs::read_dir(folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if is_backup_name(&name) && name >= name_at(since) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 fn remove_if_abandoned(part: &Path) {
     if File::options().write(true).open(part).is_ok_and(|file| !matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock))) {
         let _ = fs::remove_file(part);

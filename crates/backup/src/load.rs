@@ -14,8 +14,6 @@ use super::pictures::{Batch, PictureTarget};
 use super::reader::Reader;
 use super::{BackupError, Result};
 
-/// Numbers that were given out after the backup live on in links and pull requests, and must not come to mean other designs or proposals.
-pub const SKIPPED_NUMBERS: i32 = 100;
 /// PostgreSQL still lists the connections of a process for a moment after it has ended.
 const EXIT_DELAY: Duration = Duration::from_secs(5);
 /// A copy has the original's secrets, so receivers would take a trial for the real thing: a merge there would turn a pull request green.
@@ -25,6 +23,8 @@ pub struct Options {
     pub pictures: PictureTarget,
     pub end_sessions: bool,
     pub pause_mail: bool,
+    /// Whether the server admits everybody at once.
+    pub open: bool,
 }
 
 /// A restore that lacks only its commit. Dropping it leaves the database as it was.
@@ -58,14 +58,17 @@ pub async fn load<'c>(db: &'c mut PgConnection, reader: &mut Reader, options: &O
         load::mark_lost_pictures(db).await?;
     }
     db::time_zones::rename_unknown(db).await?;
-    load::skip_numbers(db, SKIPPED_NUMBERS).await?;
     if options.end_sessions {
         load::end_sessions(db).await?;
     }
     if options.pause_mail {
         load::switch_off_connections(db, OFF_IN_A_COPY).await?;
     }
-    let mail_paused = load::record(db, created_at, options.pause_mail).await?;
+    let mail_paused = load::record_backup(db, created_at, options.pause_mail).await?;
+    db::recovery::record(db, Some(created_at)).await?;
+    if options.open {
+        db::recovery::open(db).await?;
+    }
     Ok(Loaded { transaction, summary, mail_paused })
 }
 

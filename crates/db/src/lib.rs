@@ -25,7 +25,9 @@ pub use library::{
     pictures, policies, ranking, readers, search, sources, templates, versions,
 };
 pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes, reminders};
-pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, restores, schema, security_events};
+pub use operating::{
+    audit, backup, changes, check, connection, idempotency_keys, instance, jobs, recovery, restores, schema, security_events,
+};
 pub use people::{
     access, accounts, directory, erasure, groups, holdings, invitations, rules, samples, team_life, teams, time_zones, tokens,
 };

@@ -8,6 +8,7 @@ pub mod connection;
 pub mod idempotency_keys;
 pub mod instance;
 pub mod jobs;
+pub mod recovery;
 pub mod restores;
 pub mod schema;
 pub mod security_events;

@@ -26,6 +26,8 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         pull_requests: Vec::new(),
         retired: None,
         version: 1,
+        first_version: Some(1),
+        revision_floor: 1,
         base: 1,
         held_by: None,
         close_reason: None,

@@ -2,3 +2,5 @@
 
 pub mod instance;
 pub mod job_retry;
+pub mod numbering;
+pub mod recovery;

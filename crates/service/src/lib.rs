@@ -49,6 +49,7 @@ pub use sign_in::secrets::set_up_code;
 pub use signing_in::client::{ClientInfo, SignInStep, SignedIn};
 pub use signing_in::company_sign_in::{Attempt, Outcome, ProviderAnswer, Purpose};
 pub use signing_in::disputes::DisputeAnswer;
+pub use signing_in::passkey_hosts::explain_lockouts;
 pub use signing_in::passwords::Passwords;
 pub use signing_in::sessions::{Credential, PROOF_LIFETIME, SESSION_IDLE_TIMEOUT, SESSION_LIFETIME, session_key};
 pub use writing::edits::entity_tag;
@@ -74,6 +75,8 @@ pub struct Service {
     delivery_slots: notifications::outgoing_mail::Slots,
     /// Whether a design was imported since the ranked index last asked.
     has_imported: Arc<AtomicBool>,
+    /// Whether the server was closed after a restore when this process last looked.
+    was_closed: Arc<AtomicBool>,
     /// Whether this process is a command, whose log is only a terminal.
     is_command: bool,
     /// Set in the copy that plays the sample's past.
@@ -120,6 +123,7 @@ impl Service {
             mail_slots: notifications::outgoing_mail::Slots::default(),
             delivery_slots: integrations::worker::slots(),
             has_imported: Arc::default(),
+            was_closed: Arc::default(),
             is_command: false,
             backdating: None,
         }
@@ -174,7 +178,12 @@ impl Service {
         self.account_limits.forget_idle(self.clock.now());
         // PostgreSQL can be upgraded or replaced while this process runs.
         self.review_time_zones().await;
+        // A restore may have undone the recovery of a deleted team, or the repair of an integration.
+        if self.is_closed().await != Ok(false) {
+            return;
+        }
         let result = async {
+            db::recovery::renew_mark(&self.db).await?;
             db::rate_limits::delete_expired(&self.db, self.clock.now()).await?;
             db::jobs::delete_finished(&self.db, self.clock.now() - jobs::RETENTION).await?;
             db::outgoing_mail::delete_old(&self.db, self.clock.now()).await?;

@@ -5,5 +5,6 @@ pub(crate) mod idempotency;
 pub(crate) mod operations;
 pub(crate) mod operator;
 pub(crate) mod operator_acts;
+mod recovery;
 pub(crate) mod sample;
 pub(crate) mod security_events;

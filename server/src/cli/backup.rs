@@ -17,6 +17,7 @@ use crate::config::{ConfigError, DatabaseConfig, PictureConfig};
 
 mod drill;
 mod interruption;
+mod nightly;
 pub mod report;
 pub mod restore;
 
@@ -29,6 +30,9 @@ pub struct BackupArgs {
     /// Remove all but the newest N backups from the folder. If a picture is lost, the last backup that contains it is also kept
     #[arg(long, value_name = "N")]
     keep: Option<NonZeroUsize>,
+    /// Keep running, and write a backup to the folder every night at 02:30 UTC. A night that was missed is made up for at once
+    #[arg(long)]
+    nightly: bool,
     #[command(flatten)]
     pictures: PictureConfig,
 }
@@ -41,14 +45,24 @@ impl From<BackupError> for CliError {
 
 /// Runs the command. Returns false if the backup was written but lacks pictures.
 pub async fn run(settings: &DatabaseConfig, arguments: BackupArgs) -> Result<bool, CliError> {
-    let BackupArgs { target, keep, pictures } = arguments;
-    if keep.is_some() && !target.is_dir() {
-        return Err(ConfigError(format!("--keep needs a folder that exists, and {} is not one.", target.display())).into());
+    let BackupArgs { target, keep, nightly, .. } = &arguments;
+    if (keep.is_some() || *nightly) && !target.is_dir() {
+        let option = if *nightly { "--nightly" } else { "--keep" };
+        return Err(ConfigError(format!("{option} needs a folder that exists, and {} is not one.", target.display())).into());
     }
+    let mut interruption = Interruption::listen()?;
+    if *nightly {
+        nightly::run(settings, &arguments, &mut interruption).await
+    } else {
+        write(settings, &arguments, &mut interruption).await
+    }
+}
+
+async fn write(settings: &DatabaseConfig, arguments: &BackupArgs, interruption: &mut Interruption) -> Result<bool, CliError> {
+    let BackupArgs { target, keep, pictures, .. } = arguments;
     let began = Instant::now();
     let store = pictures.store()?;
-    let mut interruption = Interruption::listen()?;
-    let destination = Destination::open(&target, Clock::system().now())?;
+    let destination = Destination::open(target, Clock::system().now())?;
     let mut db = interruption.guard(database::dedicated(settings)).await??;
     let written = interruption.guard(dump::write(&mut db, store.as_ref(), destination.output()?)).await??;
     let file = destination.finish().map_err(BackupError::Write)?;
@@ -67,7 +81,7 @@ pub async fn run(settings: &DatabaseConfig, arguments: BackupArgs) -> Result<boo
         io::warn(&format!("The time of the backup could not be recorded, so the operator's page will not show it: {error}."));
     }
     if let (Some(keep), Some((path, _))) = (keep, &file) {
-        remove_older(path, keep, missing)?;
+        remove_older(path, *keep, missing)?;
     }
     Ok(missing.is_empty())
 }

@@ -57,7 +57,7 @@ pub async fn plan(settings: &DatabaseConfig) -> Result<Plan, CliError> {
     Plan::read(&mut database::dedicated(settings).await?).await.map_err(unreadable)
 }
 
-/// Runs the missing migrations, each in its own transaction. If none is missing, it takes no lock.
+/// Runs the missing migrations, each in its own transaction, and notices a restored dump. With nothing to do, it takes no lock.
 pub async fn apply(settings: &DatabaseConfig) -> Result<(), CliError> {
     let mut db = database::dedicated(settings).await?;
     let mut plan = Plan::read(&mut db).await.map_err(unreadable)?;
@@ -76,6 +76,7 @@ pub async fn apply(settings: &DatabaseConfig) -> Result<(), CliError> {
             None => error,
         });
     }
+    db::recovery::notice(&mut db).await.map_err(|error| CliError::Database(format!("The check for a restore failed: {error}.")))?;
     // The work is committed, so a failure to say goodbye does not matter.
     let _ = db.close().await;
     Ok(())

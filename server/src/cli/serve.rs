@@ -59,12 +59,17 @@ pub async fn run(database: &DatabaseConfig, settings: ServeConfig, site: Site) -
         tokio::spawn(axum::serve(listener, metrics::router(state.service.rooms().clone())).into_future());
     }
     state.service.review_time_zones().await;
+    state.service.review_passkeys().await;
     state.service.warm_up().await;
     if let Err(error) = state.service.review_secrets().await {
         tracing::warn!(%error, "not all integrations were tested with QUORUM_SECRETS_KEY; run `quorum check` before you remove an older \
             key");
     }
+    let is_closed = state.service.look_for_restore().await?;
     announce(&url, code.as_deref())?;
+    if is_closed {
+        tracing::warn!("this Quorum was restored, and admits only operators; open it at {url}/operator or with `quorum recovery open`");
+    }
     serve(state, listener, notice, grace).await
 }
 
@@ -107,6 +112,7 @@ async fn serve(state: AppState, listener: TcpListener, notice: Duration, grace: 
     let closing = CancellationToken::new();
     tokio::spawn(run_cleanup(service.clone(), closing.clone()));
     service.tasks().spawn(service.clone().log_events_of_commands(closing.clone()));
+    service.tasks().spawn(service.clone().watch_for_restores(closing.clone()));
     service.tasks().spawn(run_jobs(service.clone(), closing.clone()));
     service.tasks().spawn(run_mailer(service.clone(), closing.clone()));
     service.tasks().spawn(run_deliveries(service.clone(), closing.clone()));

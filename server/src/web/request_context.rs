@@ -172,6 +172,7 @@ impl BrowserRequest {
 
     /// Signs this browser in, with a new session id.
     pub(super) async fn sign_in(&self, SignedIn { account, provider }: SignedIn) -> service::Result<()> {
+        self.service.require_admitted(account).await?;
         let saved = async {
             // Start a fresh session: neither another account's session nor a planted id may survive (session fixation).
             self.session.clear().await;

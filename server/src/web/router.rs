@@ -12,8 +12,8 @@ use tower_http::trace::TraceLayer;
 
 use super::state::AppState;
 use super::{
-    assets, body, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc, security,
-    session, shared, sockets, trace, turns, unsubscribe, writes,
+    assets, body, closed, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc,
+    security, session, shared, sockets, trace, turns, unsubscribe, writes,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
@@ -46,7 +46,8 @@ fn session_routes(state: &AppState) -> Router<AppState> {
                 .layer(with(state.clone(), security::same_origin))
                 .layer(from_fn(body::limit))
                 .layer(from_fn(turns::hold))
-                .layer(with(state.clone(), request_context::attach)),
+                .layer(with(state.clone(), request_context::attach))
+                .layer(with(state.clone(), closed::refuse_others)),
         )
 }
 
@@ -65,14 +66,13 @@ fn token_routes(state: &AppState) -> Router<AppState> {
 
 /// Builds the router. Middleware runs from top to bottom.
 pub fn router(state: AppState) -> Router {
+    let without_session = token_routes(&state).merge(unsubscribe::routes()).merge(hooks::routes());
     Router::new()
         .merge(session_routes(&state))
-        .merge(token_routes(&state))
+        .merge(without_session.route_layer(with(state.clone(), closed::refuse_others)))
         .merge(assets::routes(&state.site))
         .merge(help::routes())
         .merge(offline::routes())
-        .merge(unsubscribe::routes())
-        .merge(hooks::routes())
         .merge(health::routes())
         .layer(
             ServiceBuilder::new()

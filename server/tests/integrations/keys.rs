@@ -94,7 +94,7 @@ async fn a_backup_restored_without_its_key_says_so_and_delivers_once_the_key_is_
     f.hook(&receiver, "proposal.sent").await;
     f.sent_proposal().await;
     let (file, target) = (back_up(&f, &folder).await, empty_database(&f.db).await);
-    assert!(succeed(&mut quorum(&target, &["restore", &file])).await.contains("QUORUM_SECRETS_KEY"));
+    assert!(succeed(&mut quorum(&target, &["restore", "--open", &file])).await.contains("QUORUM_SECRETS_KEY"));
     assert!(check(&target, "").await.contains("No key decrypts the secrets of 1 "));
     let refused = check(&target, "hunter2").await;
     assert!(refused.starts_with("wrong") && refused.contains("openssl rand") && !refused.contains("hunter2"), "{refused}");
@@ -116,7 +116,7 @@ async fn a_copy_sends_nothing_to_the_originals_receivers_even_with_the_key_and_e
     let (f, receiver, folder) = (Fixture::new(db).await, Receiver::start().await, TempDir::new().unwrap());
     lose_the_key(&f, &receiver).await;
     let (file, target) = (back_up(&f, &folder).await, empty_database(&f.db).await);
-    assert!(succeed(&mut quorum(&target, &["restore", "--copy", &file])).await.contains("switched off"));
+    assert!(succeed(&mut quorum(&target, &["restore", "--copy", "--open", &file])).await.contains("switched off"));
 
     let copy = PgPool::connect(&target).await.unwrap();
     sqlx::query("update instance set mail_paused = false").execute(&copy).await.unwrap();

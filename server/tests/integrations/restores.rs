@@ -57,12 +57,13 @@ async fn no_restore_gives_out_an_event_number_twice(db: PgPool) {
     create(&f, &f.service, &["Lost", "Lost too"]).await;
     let mut cursor = read(&f, &f.service, &early).await["next"].clone();
 
-    // Each goes back to the same moment, and the last tells Quorum nothing.
+    // Each goes back to the same moment, and the last is a dump.
     for is_own in [true, true, false] {
         let target = empty_database(&f.db).await;
         let mut psql = Command::new("psql");
         psql.args(["-Xq", "-v", "ON_ERROR_STOP=1", "--file", &dump, plain(&target)]);
         succeed(&mut if is_own { quorum(&target, &["restore", &backup]) } else { psql }).await;
+        succeed(&mut quorum(&target, &["recovery", "open"])).await;
         let options = ServerOptions { integrations: integrations(KEY), ..ServerOptions::default() };
         let restored = Server::start_with(PgPool::connect(&target).await.unwrap(), options).await;
         create(&f, &restored.service, &["A", "B", "C"]).await;

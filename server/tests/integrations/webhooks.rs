@@ -112,7 +112,7 @@ async fn a_gates_reason_does_not_carry_the_title_of_a_successor_that_is_restrict
 }
 
 #[testkit::test]
-async fn an_archived_team_and_a_copy_send_nothing_until_that_ends(db: PgPool) {
+async fn an_archived_team_a_copy_and_a_restored_server_send_nothing_until_that_ends(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     f.hook(&receiver, "design.created").await;
     f.create_design().await;
@@ -124,7 +124,11 @@ async fn an_archived_team_and_a_copy_send_nothing_until_that_ends(db: PgPool) {
     set_copy(true).await;
     f.deliver().await;
     assert!(receiver.take().is_empty());
+    f.service.declare_restore().await.unwrap();
     set_copy(false).await;
+    f.deliver().await;
+    assert!(receiver.take().is_empty());
+    f.service.open_server(service::Actor::default()).await.unwrap();
     f.deliver().await;
     assert_eq!(receiver.take().len(), 1);
 }

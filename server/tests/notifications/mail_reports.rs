@@ -107,6 +107,20 @@ async fn a_refused_reset_mail_is_told_only_to_the_operator(db: PgPool) {
 }
 
 #[testkit::test]
+async fn a_restored_server_sends_nothing_until_it_is_open(db: PgPool) {
+    let office = Office::open(db).await;
+    let bo = office.server.create_member(office.team, "bo", Role::Editor).await;
+    office.server.service.declare_restore().await.unwrap();
+    assert!(office.server.service.look_for_restore().await.unwrap());
+    office.invite("cy@example.org").await;
+    ask_for_review(&office, &bo).await;
+    assert_eq!((office.ada.rpc("operator/test_mail", &[]).await.status, office.forget_password(&bo.email).await.0), (503, 503));
+    assert!(office.retry_after(Duration::HOUR).await == 0 && office.mail.commands().is_empty());
+    office.ada.rpc("operator/open", &[]).await.assert_ok();
+    assert_eq!(office.retry_after(Duration::ZERO).await, 2);
+}
+
+#[testkit::test]
 async fn a_paused_copy_sends_nothing_until_the_operator_allows_it(db: PgPool) {
     let office = Office::open(db.clone()).await;
     let bo = office.server.create_member(office.team, "bo", Role::Editor).await;

@@ -108,9 +108,12 @@ fn kept_formats() -> impl Iterator<Item = i64> {
     released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists())
 }
 
+fn read_facts(format: i64) -> Facts {
+    serde_json::from_slice(&std::fs::read(kept(&format!("{format:04}.json"))).expect("facts")).expect("valid facts")
+}
+
 /// Loads a kept database, and returns its URL and facts.
 async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
-    let facts: Facts = serde_json::from_slice(&std::fs::read(kept(&format!("{format:04}.json"))).expect("facts")).expect("valid facts");
     let mut dump = Vec::new();
     let file = std::fs::File::open(kept(&format!("{format:04}.sql.gz"))).expect("a dump");
     flate2::read::GzDecoder::new(file).read_to_end(&mut dump).expect("a whole dump");
@@ -121,11 +124,19 @@ async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
     let psql =
         ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT, "-c", ADD_KINDS, "-c", ADD_DRAFTS];
     succeed(Command::new("psql").current_dir(folder).args(psql).args(["-c", ADD_END])).await;
-    (url, facts)
+    (url, read_facts(format))
 }
 
 async fn assert_serves(url: &str, facts: &Facts) {
-    let mut server = Running::start(&mut quorum(url, &["serve"])).await;
+    let (mut server, browser) = serve_facts(url, facts).await;
+    assert_keeps_checklist(&browser, &facts.votes[0].proposal).await;
+    assert_shows_decisions(url, &browser).await;
+    server.child.kill().await.expect("it ends");
+}
+
+/// Starts a server, and checks all that the release itself stored.
+async fn serve_facts(url: &str, facts: &Facts) -> (Running, Browser) {
+    let server = Running::start(&mut quorum(url, &["serve"])).await;
     let browser = Browser::new(&server.url, &server.url).with_cookie(&facts.cookie);
     assert_eq!(browser.signed_in_name().await.as_ref(), Some(&facts.name), "the old session works");
     for file in &facts.files {
@@ -145,13 +156,11 @@ async fn assert_serves(url: &str, facts: &Facts) {
         assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
         assert_found(&browser, facts, comment, &threads).await;
     }
-    assert_keeps_checklist(&browser, &facts.votes[0].proposal).await;
-    assert_shows_decisions(url, &browser).await;
     Browser::new(&server.url, &server.url).sign_in(&facts.email, &facts.password).await.assert_ok();
     for head in &facts.heads {
         succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
     }
-    server.child.kill().await.expect("it ends");
+    (server, browser)
 }
 
 /// An upgrade writes no summary. From format 0083 on, a kept database has the sample's two.
@@ -272,7 +281,7 @@ async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Fact
     let drill = succeed(quorum(url, &["restore", "--drill"]).arg(file)).await;
     assert!(drill.contains("can be restored"), "{drill}");
     let restored = empty_database(beside).await;
-    succeed(quorum(&restored, &["restore"]).arg(file)).await;
+    succeed(quorum(&restored, &["restore", "--open"]).arg(file)).await;
     assert_serves(&restored, facts).await;
 }
 
@@ -297,6 +306,19 @@ async fn every_kept_database_opens_whole(db: PgPool) {
         assert_serves(&url, &facts).await;
         assert_eq!(list_titles(&url).await, titles);
         assert_shares_and_summarises_nothing(&url, format).await;
+    }
+}
+
+#[testkit::test(slow, no_schema)]
+async fn every_backup_that_a_release_wrote_is_restored_whole(db: PgPool) {
+    // Earlier releases left only a database.
+    for format in kept_formats().filter(|format| *format >= 90) {
+        let url = empty_database(&db).await;
+        succeed(quorum(&url, &["restore", "--open"]).arg(kept(&format!("{format:04}.tar")))).await;
+        let restored = PgPool::connect(&url).await.expect("a connection");
+        sqlx::query(MAKE_SESSIONS_RECENT).execute(&restored).await.expect("recent sessions");
+        restored.close().await;
+        serve_facts(&url, &read_facts(format)).await;
     }
 }
 

@@ -14,7 +14,7 @@ use model::team_life::TeamState;
 use web_sys::HtmlElement;
 
 use super::sign_out::SignOutButton;
-use crate::components::{Avatar, Icon};
+use crate::components::{Avatar, Icon, Notice, Tone};
 use crate::editor;
 
 /// On phones the same element is a popover, so there is only one list of links to focus.
@@ -30,7 +30,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
     );
     keep_popovers_open();
     follow_with_guide(me.sample.as_ref().map(|sample| sample.team.clone()), pathname);
-    let Me { account, name, operator, teams, waiting, recent, sample, .. } = me;
+    let Me { account, name, operator, is_server_closed, teams, waiting, recent, sample, .. } = me;
     let arrival = device_user_json(account, &name, &teams, sample.as_ref());
     Effect::new(move || editor::arrive(&arrival));
     let (active, resting): (Vec<_>, Vec<_>) = teams.into_iter().partition(|team| team.state == TeamState::Active);
@@ -57,6 +57,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
                 <span class="grow">"Home"</span>
                 {(waiting > 0).then(|| view! { <TurnBadge waiting/> })}
             </NavLink>
+            {is_server_closed.then(|| closed_notice(operator))}
             <div class="teams">
                 {link_group("places", "Teams", own.into_iter().map(team_link).chain(operator.then(new_team_link)).collect())}
                 {link_group("places", "Open teams", open.into_iter().map(team_link).collect())}
@@ -79,6 +80,12 @@ pub fn Navigation(me: Me) -> impl IntoView {
             </div>
         </nav>
     }
+}
+
+/// Everything works for those who are admitted, so nothing else would tell them that the others are kept out.
+fn closed_notice(is_operator: bool) -> AnyView {
+    let link = is_operator.then(|| view! { " " <a href="/operator">"Open it…"</a> });
+    view! { <Notice tone=Tone::Warning>"Quorum is closed to others after a restore." {link}</Notice> }.into_any()
 }
 
 /// News draws the navigation again, which would close a menu that the user has open.

@@ -1,6 +1,6 @@
 //! The dialog that creates a design, from a template or from a Markdown file.
 
-mod file;
+pub mod file;
 mod import;
 mod options;
 mod picker;

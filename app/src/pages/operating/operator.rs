@@ -7,6 +7,7 @@ mod mail;
 mod passwords;
 mod provider_form;
 mod providers;
+mod recovery;
 mod status;
 mod teams;
 

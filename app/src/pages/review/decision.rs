@@ -128,7 +128,7 @@ fn merge_facts(team: &str, decision: &decision::Decision) -> AnyView {
     let number = decision.design_number;
     let proposal = links::proposal(team, number, decision.proposal, "review");
     let name = view! { <a href=links::design(team, number)><DesignName team=team.to_owned() number/></a> };
-    let version = format!(", {}v{}", if decision.version > 1 { "amendment " } else { "" }, decision.version);
+    let version = format!(", {}v{}", if decision.standing.is_amendment(decision.version) { "amendment " } else { "" }, decision.version);
     let accepted = view! { <div><dt>"Accepted as"</dt><dd>{name}{version}</dd></div> };
     if let Some(origin) = &decision.imported {
         let fact = |term: &'static str, value: String| (!value.is_empty()).then(|| view! { <div><dt>{term}</dt><dd>{value}</dd></div> });

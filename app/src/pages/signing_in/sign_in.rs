@@ -14,7 +14,7 @@ use super::auth::{AuthLayout, ProviderButtons, hard_navigate, next_path, provide
 use super::first_passkey::FirstPasskey;
 use super::passkey::PasskeyStep;
 use crate::components::{
-    Call, CallForm, ErrorView, Field, FormError, PasswordField, ResourceView, SubmitButton, field_errors, page_resource,
+    Call, CallForm, ErrorView, Field, FormError, Notice, PasswordField, ResourceView, SubmitButton, Tone, field_errors, page_resource,
 };
 use crate::{backend, editor};
 
@@ -61,12 +61,21 @@ fn Renewal(path: String) -> impl IntoView {
 #[component]
 fn SignInChoices(options: SignInOptions, wants_password: bool, next: String) -> impl IntoView {
     // The session may have been ended elsewhere, so this device cleans up when the choices are shown.
-    Effect::new(editor::nobody);
+    // A server that is closed after a restore may have lost the session, together with text that only this device still has.
+    let closed = if options.is_server_closed {
+        Some(
+            view! { <Notice tone=Tone::Warning>"Quorum was restored from a backup. For now, only operators and the people whom they have admitted can sign in."</Notice> },
+        )
+    } else {
+        Effect::new(editor::nobody);
+        None
+    };
     let autofocus = wants_password || options.providers.is_empty();
     let providers = view! { <ProviderButtons providers=options.providers next=next.clone()/> }.into_any();
     let form = (options.passwords || wants_password).then(|| view! { <PasswordForm autofocus next/> }.into_any());
     view! {
         <AuthLayout title="Sign in">
+            {closed}
             {providers}
             {form}
             <p class="small muted">"No account? Ask a team admin for an invitation link."</p>

@@ -5,7 +5,8 @@
 use model::ids::{AccountId, DisputeId, ShareId};
 use model::instance::{AccountSummary, AddressDispute, InstanceStatus, LiveShare, ProviderSettings, SignInStatus, TeamSummary};
 use model::page::Page;
-use model::sign_in::{EventFilter, SecurityEvent};
+use model::recovery::LoggedChanges;
+use model::sign_in::{EventFilter, PasswordPolicy, SecurityEvent};
 use model::team::NewLink;
 
 operations! {
@@ -58,9 +59,9 @@ operations! {
     /// Removes a provider with its identities, sessions and rules. Conflicts: `no-provider`.
     RemoveProvider { slug: String } -> (), rpc: "/rpc/operator/remove_provider";
 
-    /// Allows passwords for everybody, or for operators only, which ends the others' sessions that began with one.
+    /// Chooses who may sign in with a password, which ends the others' sessions that began with one.
     /// Conflicts: `no-provider`.
-    AllowPasswords { allowed: bool } -> (), rpc: "/rpc/operator/passwords";
+    AllowPasswords { who: PasswordPolicy } -> (), rpc: "/rpc/operator/passwords";
 
     /// Requires a passkey after every password, which ends the sessions that began with a password alone. Conflicts: `no-host-name`.
     RequireSecondFactor { required: bool } -> (), rpc: "/rpc/operator/second_factor";
@@ -88,4 +89,13 @@ operations! {
 
     /// Lets a restored copy send e-mail.
     AllowMail {} -> (), rpc: "/rpc/operator/allow_mail";
+
+    /// Lets a person in while the server is closed after a restore. Conflicts: `not-closed`.
+    AdmitPerson { email: String } -> (), rpc: "/rpc/operator/admit";
+
+    /// Finds the changes of access that a restore has undone in lines of the old server's log. Conflicts: `not-restored`.
+    FindLostChanges { log: String } -> LoggedChanges, rpc: "/rpc/operator/lost_changes", limit: File;
+
+    /// Opens a restored server to everybody, and lets it send what has waited.
+    OpenServer {} -> (), rpc: "/rpc/operator/open";
 }

@@ -109,7 +109,7 @@ pub fn index(lines: &[IndexLine], root: &str) -> String {
         let is_told = standing.moved_to.is_some() || standing.end.as_ref().is_some_and(|end| end.when.is_some() || end.successor.is_some());
         let state = standing.notice().filter(|_| is_told).map_or_else(|| label.to_owned(), |notice| escape(&notice));
         let decisions: Vec<String> =
-            (1..=standing.version).map(|version| format!("[v{version}]({root}{})", decision_path(*number, version))).collect();
+            standing.versions.iter().map(|version| format!("[v{version}]({root}{})", decision_path(*number, *version))).collect();
         let _ =
             writeln!(out, "| D-{number} | [{}]({root}{}) | {state} | {} |", escape(title), file_path::encode(path), decisions.join(", "));
     }

@@ -89,7 +89,7 @@ pub async fn find_newest(db: impl PgExecutor<'_>, design: DesignId, reader: Opti
         r#"
         select designs.id, readable(designs, $2) as "is_readable!",
             -- Each move starts again at version 1.
-            designs.version > 1 or (versions.content_hash, versions.pictures) <> (
+            previous_version(designs.id, designs.version) > 0 or (versions.content_hash, versions.pictures) <> (
                 select content_hash, pictures from versions where design = $1 order by number desc limit 1
             ) as "is_amended!"
         from designs join versions on versions.design = designs.id and versions.number = designs.version

@@ -9,6 +9,7 @@ use sqlx::types::Json;
 use crate::Writer;
 
 pub mod choices;
+pub mod committed;
 pub mod exchanges;
 mod inventory;
 mod lookups;

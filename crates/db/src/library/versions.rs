@@ -101,3 +101,13 @@ pub async fn find_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, num
     .fetch_optional(db)
     .await
 }
+
+/// Lists the numbers of a design's versions, oldest first.
+pub async fn list_numbers(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec<i32>> {
+    sqlx::query_scalar!("select number from versions where design = $1 order by number", design.0).fetch_all(db).await
+}
+
+/// Returns whether a design had an accepted text before this version.
+pub async fn is_amendment(db: impl PgExecutor<'_>, design: DesignId, number: i32) -> sqlx::Result<bool> {
+    sqlx::query_scalar!(r#"select previous_version($1, $2) > 0 as "is_amendment!""#, design.0, number).fetch_one(db).await
+}

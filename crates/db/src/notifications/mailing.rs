@@ -72,7 +72,7 @@ pub async fn claim_recipient(db: impl PgExecutor<'_>, schedule: MailSchedule) ->
             ) as untold
             join accounts on accounts.id = untold.account
             where (untold.last <= $2 or untold.first <= $3) and (accounts.mail_after is null or accounts.mail_after <= $1)
-                and accounts.mail <> 'never' and accounts.suspended_at is null and not (select mail_paused from instance)
+                and accounts.mail <> 'never' and accounts.suspended_at is null and not (select mail_paused or is_server_closed() from instance)
                 and not is_reassigned(accounts.id)
             order by untold.first
             limit 1

@@ -80,7 +80,7 @@ pub async fn claim(
         where id = (
             select id from outgoing_mail
             where state = 'waiting' and (id = $1 and attempts = 0 or $1::uuid is null and due_at <= $2)
-                and not (select mail_paused from instance)
+                and not (select mail_paused or is_server_closed() from instance)
             order by due_at
             limit 1
             for update skip locked

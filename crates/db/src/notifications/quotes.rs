@@ -71,7 +71,9 @@ pub async fn find_subject(
                     select detail ->> 'from' from history where proposal = $1 and verb = 'renamed' and at > revisions.created_at order by at limit 1
                 ) end
                 from revisions
-                where proposal = $1 and number = 1
+                where proposal = $1
+                order by number
+                limit 1
             ) as first_title,
             (select max(number) from revisions where proposal = $1) as revision, merged_version as version,
             ($2 in (created_by, successor)) is true

@@ -7,7 +7,7 @@ use sqlx::migrate::{Migrate, MigrateError, Migration};
 use sqlx::{Connection, PgConnection, Postgres, Transaction};
 
 /// The migrations that an older process cannot run on. `make/checks/migrations.mjs` reads this list.
-pub const STOPS: &[i64] = &[7, 8, 10, 15, 19, 22, 25, 28, 29, 30, 32, 33, 35, 37, 49, 55, 56];
+pub const STOPS: &[i64] = &[7, 8, 10, 15, 19, 22, 25, 28, 29, 30, 32, 33, 35, 37, 49, 55, 56, 91, 92, 93];
 
 /// Where sqlx records migrations.
 const HISTORY: &str = "_sqlx_migrations";

@@ -111,7 +111,8 @@ pub async fn count_by_week(
             from decision_log as log
             join designs on designs.id = log.design and readable(designs, $1)
             join own on own.id = designs.team
-            left join revisions on revisions.proposal = log.proposal and revisions.number = 1
+            left join revisions on revisions.proposal = log.proposal
+                and revisions.number = (select min(number) from revisions as sent where sent.proposal = log.proposal)
             -- one week more, so that the first is whole in every zone
             where log.at > $3 - make_interval(weeks => $4 + 1) and not log.is_imported
         )

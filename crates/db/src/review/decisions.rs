@@ -143,7 +143,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
         r#"
         select decisions.version, versions.title, decisions.merged_at, accounts.id as "by?", accounts.name as "by_name?",
             case when accounts.erased_at is null and decisions.via <> all(decisions.erased_names) then decisions.via end as via,
-            (select title from proposals where id = decisions.proposal and decisions.version > 1) as "amendment?"
+            (select title from proposals where id = decisions.proposal and previous_version($1, decisions.version) > 0) as "amendment?"
         from decisions
         join versions on versions.design = decisions.design and versions.number = decisions.version
         left join accounts on accounts.id = decisions.merged_by

@@ -86,7 +86,7 @@ pub async fn load(db: impl PgExecutor<'_>, wanted: &[Wanted]) -> sqlx::Result<Ha
             conflicts: ConflictFacts { open: u32::try_from(row.conflicts).unwrap_or(u32::MAX), resolved_after: row.resolved_after },
             revisions: each(row.revisions).map(Outline::into_revision).collect(),
             versions: each(row.versions).map(Outline::into_version).collect(),
-            editorial: each(row.editorial).map(|(number, by)| EditorialRevision { number, by: by.decode() }).collect(),
+            editorial: each(row.editorial).map(|(number, previous, by)| EditorialRevision { number, previous, by: by.decode() }).collect(),
             overrides: each(row.overrides).map(OverrideColumns::decode).collect::<sqlx::Result<_>>()?,
             senders: each(row.senders).map(SenderColumns::decode).collect(),
             awaited: each(row.awaited).map(Who::decode).collect(),

@@ -15,7 +15,11 @@ select wanted.id as "id!", newest.created_at as "sent_at?",
         where wanted.with_bases and design = own.design and number = any(counting.bases || wanted.base)
     ) as "versions?: Json<Vec<Outline>>",
     (
-        select json_agg(json_build_array(revisions.number, json_build_array(accounts.id, accounts.name)) order by revisions.number)
+        select json_agg(json_build_array(
+            revisions.number,
+            (select max(number) from revisions as earlier where earlier.proposal = wanted.id and earlier.number < revisions.number),
+            json_build_array(accounts.id, accounts.name)
+        ) order by revisions.number)
         from revisions
         left join accounts on accounts.id = revisions.created_by
         where revisions.proposal = wanted.id
@@ -25,7 +29,7 @@ select wanted.id as "id!", newest.created_at as "sent_at?",
                 select min(number) from revisions
                 where proposal = wanted.id and base = (select max(base) from revisions where proposal = wanted.id)
             )
-    ) as "editorial?: Json<Vec<(i32, Who)>>",
+    ) as "editorial?: Json<Vec<(i32, i32, Who)>>",
     (
         select json_agg(json_build_object(
             'requirement', overrides.requirement, 'reason', overrides.reason, 'at', overrides.at,

@@ -20,11 +20,14 @@ pub struct StepRow {
 }
 
 #[derive(Debug, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 struct VerdictColumns {
     by: Person,
     verdict: Verdict,
     revision: i32,
     has_ended: bool,
+    /// Whether the reviewer is a machine whose approvals do not count.
+    is_uncounted: bool,
     can_review: bool,
     is_answered: bool,
 }
@@ -55,6 +58,7 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: Acc
                 has_answers: row.has_answers,
             },
             revision: row.revision,
+            revision_floor: row.revision_floor,
             authors: list(row.authors),
             stand_ins: list(row.stand_ins),
             is_stuck: row.moved_at.is_some_and(|at| now - at >= STUCK_AFTER),
@@ -81,8 +85,10 @@ fn list<T>(column: Option<Json<Vec<T>>>) -> Vec<T> {
 }
 
 /// The next step does not ask why a verdict no longer counts.
-fn given_verdict(VerdictColumns { by, verdict, revision, has_ended, can_review, is_answered }: VerdictColumns) -> GivenVerdict {
-    let counts = !has_ended && (can_review || verdict != Verdict::Approve);
+fn given_verdict(
+    VerdictColumns { by, verdict, revision, has_ended, is_uncounted, can_review, is_answered }: VerdictColumns,
+) -> GivenVerdict {
+    let counts = !has_ended && (can_review && !is_uncounted || verdict != Verdict::Approve);
     let outcome = if counts { VerdictOutcome::Active } else { VerdictOutcome::Withdrawn };
     GivenVerdict { submitted: SubmittedVerdict { by, verdict, revision, outcome }, is_answered, can_review }
 }

@@ -1,5 +1,6 @@
 -- What the next steps of the open proposals among $1 depend on, as the account $2 may know it at the time $3.
-select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflicts.open as "conflicts!",
+select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", proposals.revision_floor as "revision_floor!",
+    conflicts.open as "conflicts!",
     coalesce(newest.base < designs.version or newest.number <= conflicts.resolved_after, false) as "is_outdated!",
     coalesce(proposals.due < ($3::timestamptz at time zone usable_zone(teams.time_zone))::date, false) as "is_overdue!",
     case when (newest.seq, newest.title) <> (logs.head, proposals.title)
@@ -43,6 +44,7 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflic
             jsonb_build_object(
                 'by', jsonb_build_object('id', accounts.id, 'name', accounts.name), 'verdict', reviews.verdict, 'revision', reviews.revision,
                 'has_ended', num_nonnulls(reviews.withdrawn_at, reviews.dismissed_at, reviews.lapsed_at) > 0,
+                'is_uncounted', accounts.kind = 'machine' and is_uncounted_machine(designs, accounts.id),
                 'can_review', exists (select from eligible where team = designs.team and account = accounts.id) and readable(designs, accounts.id),
                 'is_answered', reviews.verdict = 'request_changes' and reviews.revision = newest.number and exists (
                     select from threads

@@ -43,6 +43,10 @@ pub struct ProposalContext {
     pub kind: Option<DesignKind>,
     /// The design's latest accepted version.
     pub version: i32,
+    /// The lowest number that the design's next version may have.
+    pub version_floor: i32,
+    /// The lowest number that the proposal's next revision may have.
+    pub revision_floor: i32,
     /// Whether the design is archived, and so read-only.
     pub archived: bool,
 }
@@ -62,7 +66,7 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
                 accepted_pictures(proposals.design, proposals.base) || proposals.pictures as "pictures!: Json<PictureMap>",
                 accounts.id as "by?", accounts.name as "by_name?",
                 designs.id as design, designs.team, designs.title, coalesce(designs.checklist::text, designs.kind) as kind,
-                designs.version, designs.archived_at is not null as "archived!"
+                designs.version, designs.version_floor, proposals.revision_floor, designs.archived_at is not null as "archived!"
             from proposals
             join designs on designs.id = proposals.design
             left join accounts on accounts.id = proposals.created_by
@@ -93,6 +97,8 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
                 title: row.title,
                 kind: row.kind.as_deref().map(parse_enum).transpose()?,
                 version: row.version,
+                version_floor: row.version_floor,
+                revision_floor: row.revision_floor,
                 archived: row.archived,
             };
             Ok((proposal, context))

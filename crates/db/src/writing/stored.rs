@@ -19,16 +19,12 @@ pub async fn list_access(db: impl PgExecutor<'_>, account: AccountId, subjects: 
     let rows = sqlx::query!(
         r#"
         select coalesce(designs.restricted, false) as "restricted!", case
-            when designs.id is not null then readable(designs, $1) and exists (select from roles where team = designs.team and account = $1)
-            -- an id begins with the millisecond in which it was made
-            when asked.id is not null then exists (
-                select from instance
-                where to_timestamp(('x' || left(replace(asked.id::text, '-', ''), 12))::bit(48)::bigint / 1000.0)
-                    between coalesce(restored_from - interval '1 hour', '-infinity') and restored_at
-            )
+            when designs.id is not null then
+                (readable(designs, $1) and exists (select from roles where team = designs.team and account = $1)) is true
+            when asked.id is not null then case when exists (select from deleted_ids where id = asked.id) then false end
             else exists (select from roles where team = teams.id and account = $1)
                 and (asked.number is null or exists (select from instance where restored_at is not null))
-        end as "kept!"
+        end as kept
         from unnest($2::uuid[], $3::text[], $4::integer[]) with ordinality as asked (id, slug, number, nth)
         left join teams on teams.id = team_of(asked.slug)
         left join designs on designs.id = coalesce(
@@ -46,9 +42,10 @@ pub async fn list_access(db: impl PgExecutor<'_>, account: AccountId, subjects: 
     .fetch_all(db)
     .await?;
     let access = |kept, restricted| match (kept, restricted) {
-        (false, _) => StoredAccess::Lost,
-        (true, true) => StoredAccess::Restricted,
-        (true, false) => StoredAccess::Kept,
+        (None, _) => StoredAccess::Unknown,
+        (Some(false), _) => StoredAccess::Lost,
+        (Some(true), true) => StoredAccess::Restricted,
+        (Some(true), false) => StoredAccess::Kept,
     };
     Ok(rows.into_iter().map(|row| access(row.kept, row.restricted)).collect())
 }

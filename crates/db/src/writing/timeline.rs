@@ -108,7 +108,9 @@ pub async fn find_origin(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx:
         r#"
         select created_at as made, coalesce(
             -- what has arrived since then is remembered for good
-            (select min(split_part(cause, ' ', 2)::integer) - 1 from landed where document = proposals.id and cause like 'version %'),
+            previous_version(
+                design, (select min(split_part(cause, ' ', 2)::integer) from landed where document = proposals.id and cause like 'version %')
+            ),
             base
         ) as "base!"
         from proposals

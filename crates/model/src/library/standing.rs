@@ -27,6 +27,8 @@ pub struct Standing {
     pub state: DesignState,
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
+    /// All accepted versions, oldest first.
+    pub versions: Vec<i32>,
     pub archived: bool,
     pub moved_to: Option<ForeignDesign>,
     /// The state of its proposal, while nothing is accepted.
@@ -163,6 +165,15 @@ impl Standing {
         self.notice_with_reason().filter(|_| is_explained).unwrap_or_else(|| self.introduce(words))
     }
 
+    /// Returns the version that another one replaced, or `None` for the first.
+    pub fn version_before(&self, version: i32) -> Option<i32> {
+        self.versions.iter().copied().rfind(|earlier| *earlier < version)
+    }
+
+    pub fn is_amendment(&self, version: i32) -> bool {
+        self.version_before(version).is_some()
+    }
+
     /// Returns whether the newest version is declared built.
     pub fn is_built(&self) -> bool {
         self.built.as_ref().is_some_and(|built| built.version == self.version)
@@ -174,7 +185,7 @@ impl Standing {
         let built = when
             .as_ref()
             .map_or_else(|| format!("Built as of version {version}."), |when| format!("Built as of {}.", say_stored_date(&when.day)));
-        Some(match self.version - version {
+        Some(match self.versions.iter().filter(|later| *later > version).count() {
             0 => built,
             1 => format!("{built} One later amendment is not built yet."),
             count => format!("{built} {count} later amendments are not built yet."),

@@ -5,7 +5,9 @@ use time::OffsetDateTime;
 
 use crate::ids::{AccountId, DisputeId, ShareId};
 use crate::mailing::Outbox;
+use crate::recovery::Restore;
 use crate::share::ShareKind;
+use crate::sign_in::PasswordPolicy;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountSummary {
@@ -75,16 +77,28 @@ pub struct ProviderSettings {
     /// The scopes to ask for besides `openid`.
     pub scopes: String,
     pub groups_claim: String,
-    /// The domains whose addresses may get an account; empty allows all.
+    /// The domains whose addresses may get an account.
     pub domains: String,
     /// Whether addresses in those domains count as verified.
     pub trusted: bool,
     pub makes_accounts: bool,
+    /// Whether, without domains, everybody who can sign in at the provider may get an account.
+    pub everybody: bool,
 }
 
 impl ProviderSettings {
     pub const DEFAULT_SCOPES: &str = "profile email";
     pub const DEFAULT_GROUPS_CLAIM: &str = "groups";
+
+    /// Returns the settings that a new provider starts with.
+    pub fn initial() -> Self {
+        Self {
+            scopes: Self::DEFAULT_SCOPES.into(),
+            groups_claim: Self::DEFAULT_GROUPS_CLAIM.into(),
+            makes_accounts: true,
+            ..Self::default()
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,8 +125,7 @@ pub struct Incident {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignInStatus {
     pub providers: Vec<ProviderStatus>,
-    /// False if only operators may use a password.
-    pub passwords: bool,
+    pub passwords: PasswordPolicy,
     /// Whether a password must be followed by a passkey.
     #[serde(default)]
     pub second_factor: bool,
@@ -140,24 +153,6 @@ pub struct UntrustedProxy {
     pub address: String,
     /// The value of `--trusted-proxies` that would trust it too.
     pub setting: String,
-}
-
-/// The last restore from a backup.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Restore {
-    #[serde(with = "time::serde::rfc3339")]
-    pub at: OffsetDateTime,
-    /// When its backup began, if that is known.
-    #[serde(with = "time::serde::rfc3339::option")]
-    pub backup: Option<OffsetDateTime>,
-    /// Whether the operator is still reminded of what it has undone.
-    pub is_recent: bool,
-}
-
-impl Restore {
-    pub const ADVICE: &str = "Everybody has the access that they had when the backup was made. Repeat any later changes to members, \
-        roles, groups, invitations, suspensions, restrictions, guest links, passwords and tokens. The server's log from before the restore \
-        marks each of those changes with repeat=true.";
 }
 
 /// The pictures that were last found missing or damaged.

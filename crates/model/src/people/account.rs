@@ -67,6 +67,8 @@ pub struct Me {
     pub email: String,
     /// Whether the account operates this instance.
     pub operator: bool,
+    /// Whether the server is still closed to others after a restore.
+    pub is_server_closed: bool,
     /// Their own teams and then the open ones, each sorted by name.
     pub teams: Vec<Membership>,
     /// The number of proposals in which it is their turn or they have a follow-up, shown in the page title.

@@ -12,9 +12,43 @@ pub struct ProviderLink {
     pub name: String,
 }
 
+/// Who may sign in with a password. Operators always may.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PasswordPolicy {
+    Everybody,
+    /// People whose account is linked to no provider. The others keep their password, to confirm a link or a change.
+    Unlinked,
+    /// Nobody else can use or get a password, and people's tokens need a recent company sign-in.
+    Operators,
+}
+
+impl PasswordPolicy {
+    pub const ALL: [Self; 3] = [Self::Everybody, Self::Unlinked, Self::Operators];
+
+    /// Returns the value used in the database and in forms.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Everybody => "everybody",
+            Self::Unlinked => "unlinked",
+            Self::Operators => "operators",
+        }
+    }
+}
+
+impl std::str::FromStr for PasswordPolicy {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        Self::ALL.into_iter().find(|policy| policy.as_str() == word).ok_or_else(|| format!("“{word}” does not say who may use a password"))
+    }
+}
+
 /// What the sign-in pages offer to a browser.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignInOptions {
+    /// Whether only operators and the people whom they admit can sign in, after a restore.
+    pub is_server_closed: bool,
     pub providers: Vec<ProviderLink>,
     /// False if only operators may use a password.
     pub passwords: bool,
@@ -32,6 +66,8 @@ pub struct PasskeyRequest {
     pub ticket: String,
     /// The options for the browser, as JSON.
     pub options: String,
+    /// Why the browser will find none of the account's passkeys, and what to do about it.
+    pub obstacle: Option<String>,
 }
 
 /// A company sign-in that is waiting for proof that the person owns the address.
@@ -60,6 +96,8 @@ pub struct AccountSecurity {
     pub sends_mail: bool,
     /// Whether it has a password and may use it.
     pub uses_password: bool,
+    /// False if that password only confirms changes, because the account must use its company sign-in.
+    pub password_signs_in: bool,
     pub passkeys: Vec<Passkey>,
     /// Every provider, and whether the account is linked to it.
     pub providers: Vec<(ProviderLink, bool)>,

@@ -170,6 +170,10 @@ pub struct ProposalPage {
     pub pull_requests: Vec<PullRequest>,
     /// The design's newest accepted version.
     pub version: i32,
+    /// The design's first accepted version.
+    pub first_version: Option<i32>,
+    /// The lowest number that the next revision may have.
+    pub revision_floor: i32,
     /// The version that it is based on. Lower than `version` until the newer merges have reached it.
     pub base: i32,
     /// The person who put the text on hold, if any.
@@ -259,6 +263,10 @@ impl ProposalPage {
 
     pub fn status(&self) -> Status {
         Status::of(self.state, self.closed_as).reviewed(self.ready && !self.edited, self.changes_requested)
+    }
+
+    pub fn next_revision(&self) -> i32 {
+        crate::numbering::next_number(self.newest_revision().unwrap_or(0), self.revision_floor)
     }
 
     /// Returns the newest revision's number, or `None` if it was never sent for review.

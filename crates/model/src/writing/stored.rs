@@ -19,10 +19,12 @@ pub enum StoredSubject {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum StoredAccess {
-    /// They can read it, or a restore from a backup may have lost it, so that their copy is the last.
+    /// They can read it. A design's number also stays if a restore may have lost that design.
     Kept,
+    /// The server has never heard of it. A restore may have lost it, so that their copy is the last.
+    Unknown,
     /// They are a reader of its restricted design, which has no offline copies.
     Restricted,
-    /// They cannot read it, or it does not exist.
+    /// They cannot read it, or it was deleted.
     Lost,
 }

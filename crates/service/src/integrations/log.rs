@@ -21,6 +21,7 @@ impl Handle<TestConnection> for Service {
     async fn handle(&self, caller: &Caller, TestConnection { team, connection }: TestConnection) -> Result<Delivery> {
         let row = self.find_connection(caller, &team, connection).await?;
         self.charge(caller, Cost::Analysis)?;
+        self.require_open_server().await?;
         if db::outgoing_mail::is_paused(&self.db).await? {
             return Err(Error::unavailable("This Quorum is a copy, and sends nothing until its operator allows it."));
         }

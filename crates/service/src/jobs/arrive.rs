@@ -20,10 +20,10 @@ impl Service {
     /// Idempotent, because each version is the cause of its own edit and a cause is applied only once. If one proposal fails, the job
     /// fails, but the other proposals are still updated.
     pub(super) async fn apply_accepted_versions(&self, design: DesignId) -> Result<()> {
-        let Some(source) = db::search::find_source(&self.db, design).await? else { return Ok(()) };
+        let versions = db::versions::list_numbers(&self.db, design).await?;
         let mut outcome = Ok(());
         for (proposal, base) in db::proposals::list_open(&self.db, design).await? {
-            let caught_up = self.catch_up(design, source.version, proposal, base).await;
+            let caught_up = self.catch_up(design, &versions, proposal, base).await;
             outcome = outcome.and(caught_up);
         }
         outcome?;
@@ -33,25 +33,29 @@ impl Service {
     }
 
     /// Applies every version after a proposal's base, in order.
-    async fn catch_up(&self, design: DesignId, newest: i32, proposal: ProposalId, base: i32) -> Result<()> {
-        for version in base + 1..=newest {
-            self.apply_version(design, proposal, version).await?;
+    async fn catch_up(&self, design: DesignId, versions: &[i32], proposal: ProposalId, base: i32) -> Result<()> {
+        let mut previous = base;
+        for &version in versions.iter().filter(|version| **version > base) {
+            self.apply_version(design, proposal, previous, version).await?;
+            previous = version;
         }
         Ok(())
     }
 
     /// Merges a version into the text. The same transaction raises the proposal's base and tells its authors.
-    async fn apply_version(&self, design: DesignId, proposal: ProposalId, number: i32) -> Result<()> {
+    async fn apply_version(&self, design: DesignId, proposal: ProposalId, previous: i32, number: i32) -> Result<()> {
         let update = db::versions::find_update(&self.db, design, number).await?;
         let accepted = db::versions::find_by_number(&self.db, design, number).await?;
         let (update, accepted) = update.zip(accepted).ok_or_else(|| Error::not_found("version"))?;
-        let previous = db::versions::find_by_number(&self.db, design, number - 1).await?;
-        let (previous_text, previous_pictures) = previous.map_or_default(|version| (version.text, version.pictures.0));
+        let before = db::versions::find_by_number(&self.db, design, previous).await?;
+        let (previous_text, previous_pictures) = before.map_or_default(|version| (version.text, version.pictures.0));
         let theirs = pictures::changed(&previous_pictures, &accepted.pictures);
         let replaced = [self.own_pictures(proposal, &theirs, [&previous_text, &accepted.text]).await?, theirs];
         let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text, replaced });
         let edit = ServerEdit { account: None, cause: Some(format!("version {number}")), change };
-        self.rooms.edit_with(proposal, edit, Some(Arc::new(Arrived { service: self.clone(), proposal, version: number }))).await?;
+        self.rooms
+            .edit_with(proposal, edit, Some(Arc::new(Arrived { service: self.clone(), proposal, version: number, previous })))
+            .await?;
         Ok(())
     }
 
@@ -80,6 +84,7 @@ struct Arrived {
     service: Service,
     proposal: ProposalId,
     version: i32,
+    previous: i32,
 }
 
 impl Riders for Arrived {
@@ -94,7 +99,7 @@ impl Arrived {
         let context = db::context::find(&mut *change.tx, self.proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         db::locks::team(&mut *change.tx, context.team, TeamLock::Shared).await?;
         let seq = edit.append(&mut change.tx, change.at).await??;
-        change.record(context.team, (&context).into(), &Event::Arrived { version: self.version });
+        change.record(context.team, (&context).into(), &Event::Arrived { version: self.version, previous: Some(self.previous) });
         change.broadcast(Hint::Proposal { team: context.team, id: self.proposal });
         change.announce_arrival(&ProposalContext { base: self.version, ..context }).await?;
         change.commit().await.map(|()| seq)

@@ -17,6 +17,7 @@ mod sentence;
 
 pub use event::Event;
 pub(crate) use event::Subject;
+pub(crate) use event::replaced_version;
 pub use restore_point::RestorePoint;
 
 const PAGE_SIZE: i64 = 50;

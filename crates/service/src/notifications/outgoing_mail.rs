@@ -30,6 +30,7 @@ impl Service {
 
     /// Refuses to queue an e-mail that someone would wait for in vain.
     pub(crate) async fn require_mail_not_paused(&self) -> Result<()> {
+        self.require_open_server().await?;
         if db::outgoing_mail::is_paused(&self.db).await? {
             return Err(Error::unavailable("This Quorum is a copy, and sends no e-mail until its operator allows it."));
         }

@@ -7,7 +7,7 @@ use api::operator::{
 use async_trait::async_trait;
 use db::shares::ShareFilter;
 use model::account::Caller;
-use model::instance::{AccountSummary, Incident, InstanceStatus, LiveShare, Restore, SignInStatus, TeamSummary};
+use model::instance::{AccountSummary, Incident, InstanceStatus, LiveShare, SignInStatus, TeamSummary};
 use model::page::Page;
 use model::role::Role;
 use model::sign_in::SecurityEvent;
@@ -22,8 +22,6 @@ use crate::review::shares;
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
-/// Long enough for every operator to have seen the reminder of a restore.
-const RESTORE_REMINDER: time::Duration = time::Duration::days(30);
 
 /// Checks the caller again under a lock, because two operators who remove or suspend each other at once would leave none.
 pub(crate) async fn lock_operator(change: &mut Change<NoRole>, caller: &Caller) -> Result<()> {
@@ -88,7 +86,7 @@ impl Handle<SetOperator> for Service {
         }
         if !operator {
             db::password_resets::delete_by_maker(&mut change.tx, account).await?;
-            change.end_password_sessions().await?;
+            change.end_password_sessions(Some(account)).await?;
         }
         change.log(if operator { Action::OperatorAdded } else { Action::OperatorRemoved }, account, "");
         change.access_changed(account);
@@ -148,9 +146,9 @@ impl Handle<RemoveProvider> for Service {
 
 #[async_trait]
 impl Handle<AllowPasswords> for Service {
-    async fn handle(&self, caller: &Caller, AllowPasswords { allowed }: AllowPasswords) -> Result<()> {
+    async fn handle(&self, caller: &Caller, AllowPasswords { who }: AllowPasswords) -> Result<()> {
         require_operator(caller)?;
-        self.set_passwords_allowed(allowed, caller.into()).await
+        self.set_password_policy(who, caller.into()).await
     }
 }
 
@@ -201,11 +199,10 @@ impl Service {
             schema: db::MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default(),
             database_bytes: row.database_bytes,
             backed_up_at: row.backed_up_at,
-            restore: row.restored_at.map(|at| Restore {
-                at,
-                backup: row.restored_from,
-                is_recent: self.clock.now() - at < RESTORE_REMINDER,
-            }),
+            restore: match row.restored_at {
+                Some(at) => Some(self.describe_restore(at, row.restored_from).await?),
+                None => None,
+            },
             disputes: row.disputes,
             picture_store: self.pictures.describe().into(),
             lost_pictures: db::pictures::lost::list(&self.db).await?,

@@ -14,6 +14,8 @@ use crate::change::Change;
 use crate::{ClientInfo, Result, Service};
 
 mod csv;
+mod log_lines;
+mod lost;
 mod search;
 
 pub(crate) const RETENTION: Duration = Duration::days(400);
@@ -84,6 +86,8 @@ actions! {
         AccessAsked "access_asked" "Asked for access to a restricted design",
         HandedOver "handed_over" "Work handed over",
         DesignMoved "design_moved" "Design moved to another team",
+        Admitted "admitted" "Admitted to the closed server",
+        Opened "opened" "Restored server opened",
         #[expect(dead_code, reason = "a restore records itself in SQL, before there is a service")]
         Restored "restored" "Restored from a backup",
     }

@@ -10,7 +10,7 @@ use sign_in::secrets;
 use crate::access::require_session;
 use crate::input::identifiers;
 use crate::operating::security_events::Action;
-use crate::signing_in::password_reset::replace_password;
+use crate::signing_in::password_reset::{announce_password, replace_password};
 use crate::signing_in::passwords;
 use crate::{ClientInfo, Error, Handle, Result, Service};
 
@@ -65,7 +65,7 @@ impl Service {
         self.refund(charge).await
     }
 
-    pub async fn change_password(&self, caller: &Caller, current: &str, new: &str, client: &ClientInfo) -> Result<()> {
+    pub async fn change_password(&self, caller: &Caller, current: &str, new: &str, revoke_tokens: bool, client: &ClientInfo) -> Result<()> {
         require_session(caller)?;
         passwords::check(new, passwords::MIN_ON_PAGES, &caller.email, &caller.name).await.map_err(|error| on_field("new", error))?;
         self.require_password(caller, ("current", current), client).await?;
@@ -73,6 +73,10 @@ impl Service {
         let mut change = self.change_as(caller).await?;
         replace_password(&mut change, caller.account, Some(&password_hash), &client.session).await?;
         change.log(Action::PasswordChanged, caller.account, "");
+        if revoke_tokens {
+            change.revoke_all_tokens(caller.account).await?;
+        }
+        announce_password(&mut change, &caller.email).await?;
         change.commit().await
     }
 
@@ -87,6 +91,7 @@ impl Service {
             name: caller.name.clone(),
             email: caller.email.clone(),
             operator: caller.operator,
+            is_server_closed: self.is_closed().await?,
             teams,
             waiting: waiting.try_into().unwrap_or(u32::MAX),
             recent,

@@ -91,6 +91,7 @@ impl Service {
     }
 
     pub(crate) async fn caller_of_token(&self, hash: &[u8]) -> Result<Caller> {
+        self.require_open_server().await?;
         let now = self.clock.now();
         let (caller, used) = db::tokens::find_caller(&self.db, hash, now).await?.ok_or(AppError::SignedOut)?;
         if used.is_none_or(|used| now - used >= LAST_USED_PRECISION) {

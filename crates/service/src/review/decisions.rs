@@ -56,7 +56,8 @@ impl Handle<GetDecision> for Service {
         self.add_suggestions(&mut row).await?;
         let exchanges = self.load_exchanges(&mut row).await?;
         let assignees: Vec<AccountId> = row.outcomes.iter().filter_map(|outcome| outcome.person).collect();
-        let before = if version > 1 { db::versions::find_by_number(&self.db, design, version - 1).await? } else { None };
+        let standing = self.find_standing(caller.account, design).await?;
+        let before = db::versions::find_by_number(&self.db, design, standing.version_before(version).unwrap_or(0)).await?;
         let texts = before.iter().map(|before| before.text.as_str()).chain([row.text.as_str()]);
         let mut targets = self.find_design_targets(grant, references_in(texts)).await?;
         (targets.old_pictures, targets.pictures) =
@@ -67,7 +68,7 @@ impl Handle<GetDecision> for Service {
             None => None,
         };
         let practices = with_evidence_links(row.practices, &row.text).await?;
-        let (standing, not_found) = (self.find_standing(caller.account, design).await?, || Error::not_found("design"));
+        let not_found = || Error::not_found("design");
         let proposal = db::proposals::find_by_number(&self.db, design, row.proposal).await?.ok_or_else(not_found)?;
         let current_summary = self.find_summary(design, version).await?;
         Ok(Decision {

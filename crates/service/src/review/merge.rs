@@ -21,6 +21,7 @@ use model::design::DesignState;
 use model::ids::{ProposalId, RiskId};
 use model::inbox::{Decided, InboxDetail, WatchEvent};
 use model::input::text_fields;
+use model::numbering::next_number;
 use model::proposal::MergeResult;
 use model::role::Permission;
 use model::sentence::truncate_quote;
@@ -110,7 +111,7 @@ impl Service {
             document = revision_document(&mut change.tx, proposal, revision).await?;
         }
         let gate_input = judge::require_gate(&mut change.tx, &context, &newest, change.at).await?;
-        let merge = PreparedMerge { version: context.version + 1, context, newest, gate_input };
+        let merge = PreparedMerge { version: next_number(context.version, context.version_floor), context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
         let rest = match later {
             Some(later) => Some(later.fork(&mut change, &merge, state.clone()).await?),
@@ -200,8 +201,8 @@ async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .
     change.announce_unsent(proposal, newest.number).await?;
     change.broadcast(Hint::Threads { team, id: proposal });
     change.queue(Job::Arrive { design });
-    change
-        .record(context, &Event::Merged { revision: newest.number, version: *version, built: (is_built || was_built).then_some(is_built) });
+    let built = (is_built || was_built).then_some(is_built);
+    change.record(context, &Event::Merged { revision: newest.number, version: *version, previous: Some(context.version), built });
     change.audit_decision();
     Ok(())
 }

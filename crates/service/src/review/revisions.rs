@@ -10,6 +10,7 @@ use model::diff::DiffMode;
 use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason, WatchEvent};
 use model::input::markdown_fields;
+use model::numbering::next_number;
 use model::picture::PictureMap;
 use model::revision::ComparisonSide;
 use model::section::Section;
@@ -69,7 +70,9 @@ impl Handle<SendForReview> for Service {
             }
             title::follow(&mut change, &mut context, heading.as_deref()).await?;
             let was_waiting = !db::review_requests::list_awaited(&mut *change.tx, proposal).await?.is_empty();
-            let (number, is_new) = insert_or_find(&mut change, &context, &draft, editorial).await?;
+            let previous = db::revisions::find_latest(&mut *change.tx, proposal).await?;
+            let before = previous.as_ref().map_or(ComparisonSide::Accepted, |previous| ComparisonSide::Revision(previous.number));
+            let (number, is_new) = insert_or_find(&mut change, &context, &draft, previous.as_ref(), editorial).await?;
             let due = due::set(&mut change, &context, due, !is_new || was_waiting).await?.map(|due| due.to_string());
             let detail =
                 InboxDetail { revision: Some(number), due, architecture: draft.architecture.changes.clone(), ..InboxDetail::default() };
@@ -81,7 +84,7 @@ impl Handle<SendForReview> for Service {
             requests::notify_reviewers(&mut change, proposal, is_new, &detail).await?;
             let nudges = DoneFilter { reason: Some(InboxReason::Nudged), proposal: Some(proposal), ..DoneFilter::default() };
             change.clear_notifications(nudges).await?;
-            if is_new && number == 1 {
+            if previous.is_none() {
                 change.tell_owner(&context, WatchEvent::Sent).await?;
             }
             // A token leaves the drafts alone, because its owner may still be writing them.
@@ -92,8 +95,8 @@ impl Handle<SendForReview> for Service {
             };
             wishes::save(&mut change, (proposal, number), note, &sections, answered).await?;
             change.commit().await?;
-            if self.backdating.is_none() {
-                self.precompute_comparison(caller, proposal, number);
+            if is_new && self.backdating.is_none() {
+                self.precompute_comparison(caller, proposal, before, number);
             }
             return Ok(number);
         }
@@ -103,9 +106,8 @@ impl Handle<SendForReview> for Service {
 
 impl Service {
     /// Caches the comparison that most reviewers open first and the map for its threads, so that they do not wait for a long text.
-    fn precompute_comparison(&self, caller: &Caller, proposal: ProposalId, number: i32) {
+    fn precompute_comparison(&self, caller: &Caller, proposal: ProposalId, before: ComparisonSide, number: i32) {
         let (service, caller) = (self.clone(), caller.clone());
-        let before = if number == 1 { ComparisonSide::Accepted } else { ComparisonSide::Revision(number - 1) };
         self.config.tasks.spawn(async move {
             // An error here will occur again, and be shown, when someone opens the comparison.
             let _ = service
@@ -153,19 +155,20 @@ async fn insert_or_find(
     change: &mut Change,
     context: &ProposalContext,
     draft: &RevisionDraft,
+    newest: Option<&db::revisions::RevisionRow>,
     editorial: bool,
 ) -> sqlx::Result<(i32, bool)> {
-    let newest = db::revisions::find_latest(&mut *change.tx, context.proposal).await?;
     let resolved_after = db::conflicts::find_facts(&mut *change.tx, context.proposal).await?.resolved_after;
     let pictures_hash = pictures::hash(&draft.pictures);
     let same = |newest: &&db::revisions::RevisionRow| {
         let has_content = newest.title == context.title && newest.text == draft.live.text && newest.pictures_hash == pictures_hash;
         newest.number > resolved_after && newest.base == context.base && has_content
     };
-    if let Some(newest) = newest.as_ref().filter(same) {
+    if let Some(newest) = newest.filter(same) {
         return Ok((newest.number, false));
     }
-    let number = newest.map_or(1, |newest| newest.number + 1);
+    let previous = newest.map_or(0, |newest| newest.number);
+    let number = next_number(previous, context.revision_floor);
     let new = db::revisions::NewRevision {
         proposal: context.proposal,
         number,
@@ -177,7 +180,7 @@ async fn insert_or_find(
         state: &draft.live.state,
         seq: draft.live.seq,
         base: context.base,
-        editorial: editorial && number - 1 > resolved_after,
+        editorial: editorial && previous > resolved_after,
         architecture_errors: draft.architecture.errors.as_deref(),
         by: change.by.account,
         at: change.at,

@@ -65,11 +65,12 @@ impl Service {
         };
         let now = self.clock.now();
         match db::sessions::find_caller(&self.db, key, now).await? {
-            Some((caller, _)) => Ok(caller),
+            Some((caller, _)) => self.require_admitted(caller.account).await.map(|()| caller),
             None if db::sessions::was_renewed(&self.db, key, now - RENEWAL_GRACE).await? => {
                 Err(Error::conflict("session-renewed", "Connect again."))
             }
-            None => Err(AppError::SignedOut.into()),
+            // A browser that is signed out removes its copies of texts, which may be newer than a restored database.
+            None => self.require_open_server().await.and(Err(AppError::SignedOut.into())),
         }
     }
 
@@ -134,10 +135,10 @@ impl Service {
 }
 
 impl<By> Change<By> {
-    /// Ends the sessions that began with a password, if their accounts may no longer use one.
-    pub async fn end_password_sessions(&mut self) -> Result<()> {
+    /// Ends the sessions that began with a password, if their accounts may no longer sign in with one.
+    pub async fn end_password_sessions(&mut self, only: Option<AccountId>) -> Result<()> {
         let change = self;
-        for account in db::sessions::delete_by_password_policy(&mut change.tx).await? {
+        for account in db::sessions::delete_by_password_policy(&mut change.tx, only).await? {
             change.access_changed(account);
         }
         Ok(())

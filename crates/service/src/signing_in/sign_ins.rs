@@ -23,6 +23,7 @@ impl Service {
     pub async fn get_sign_in_options(&self, client: &ClientInfo) -> Result<SignInOptions> {
         let lapsed = db::sessions::find_lapsed(&self.db, &client.session, self.clock.now()).await?;
         Ok(SignInOptions {
+            is_server_closed: self.is_closed().await?,
             providers: self.provider_links().await?,
             passwords: db::instance::allows_passwords(&self.db).await?,
             renew: lapsed.map(|session| session.provider),
@@ -42,7 +43,7 @@ impl Service {
         // What was typed as an unknown address is not recorded, because it may be a password.
         let refusal = match account {
             Some(account) if is_correct && account.suspended => suspended(),
-            Some(account) if is_correct => match self.may_use_password(&account).await {
+            Some(account) if is_correct => match self.may_sign_in_with_password(&account).await {
                 Ok(()) => return self.after_password(&account, password, None, actor).await,
                 Err(refusal) => refusal,
             },
@@ -84,6 +85,15 @@ impl Service {
             return Err(Error::forbidden("Guests, machines and the sample’s people have no password."));
         }
         if account.operator || db::instance::allows_passwords(&self.db).await? { Ok(()) } else { Err(passwords_are_off()) }
+    }
+
+    /// A provider that has blocked somebody must also keep them out of Quorum, so a linked account's password may not sign in.
+    pub(crate) async fn may_sign_in_with_password(&self, account: &Account) -> Result<()> {
+        self.may_use_password(account).await?;
+        if db::instance::password_signs_in(&self.db, account.id).await? {
+            return Ok(());
+        }
+        Err(Error::forbidden("This account is linked to your company's sign-in. Use that instead of the password."))
     }
 
     /// Asks a signed-in person for their password again, before a change that could take the account from them.

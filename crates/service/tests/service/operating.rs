@@ -3,6 +3,9 @@
 mod audit;
 mod audit_chain;
 mod blocking;
+mod lost_changes;
 mod restored;
 mod sample_team;
+mod skipped_numbers;
 mod upgrade;
+mod upgrade_access;

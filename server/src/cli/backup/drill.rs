@@ -62,7 +62,7 @@ pub async fn run(settings: &DatabaseConfig, file: &Path, into: Option<String>, p
     let attempt = async {
         let mut interruption = Interruption::listen()?;
         let reader = interruption.guard(restore::open(file)).await??;
-        let options = Options { pictures, end_sessions: false, pause_mail: true };
+        let options = Options { pictures, end_sessions: false, pause_mail: true, open: false };
         let mut drill = Drill { reader, options, interruption, has_committed: false };
         let found = match into {
             Some(url) => drill.in_given_database(&with_url(settings, url)).await?,

@@ -60,6 +60,7 @@ impl SyncConnection {
             Ok(Err(AppError::SignedOut)) => Some(CloseReason::SIGNED_OUT),
             // The session has a new id, which the browser connects with at once.
             Ok(Err(AppError::Conflict { .. })) => Some(CloseReason::RESYNC),
+            Ok(Err(AppError::Unavailable(reason))) if reason == model::recovery::CLOSED => Some(CloseReason::TRY_LATER),
             _ => None,
         }
     }

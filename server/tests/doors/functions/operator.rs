@@ -45,7 +45,7 @@ fn providers() -> Vec<Row> {
         function("operator/test_provider", Operate, "missing", |_| form(&[("slug", "unknown")])),
         function("operator/remove_provider", Operate, "missing", |_| form(&[("slug", "unknown")])),
         function("operator/second_factor", Operate, "done", |_| form(&[("required", "false")])),
-        function("operator/passwords", Operate, "done", |_| form(&[("allowed", "true")])),
+        function("operator/passwords", Operate, "done", |_| form(&[("who", "everybody")])),
     ]
 }
 
@@ -60,5 +60,9 @@ fn instance() -> Vec<Row> {
         // E-mail is not configured here.
         function("operator/test_mail", Operate, "status 503", empty_form),
         function("operator/allow_mail", Operate, "done", empty_form),
+        // The server was not restored.
+        function("operator/admit", Operate, "conflict not-closed", |_| form(&[("email", "nobody@example.org")])),
+        function("operator/lost_changes", Operate, "conflict not-restored", |_| form(&[("log", "nothing")])),
+        function("operator/open", Operate, "done", empty_form),
     ]
 }

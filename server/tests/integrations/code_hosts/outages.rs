@@ -38,7 +38,7 @@ async fn recover(f: &Fixture, forge: &Forge<'_>, outage: &str) {
             forge.state().error = None;
             f.server.advance_clock(Duration::MINUTE);
         }
-        "it was restored" => drop(sqlx::query("update instance set restored_at = now()").execute(&f.db).await.unwrap()),
+        "it was restored" => restore(f).await,
         _ => f.server.advance_clock(Duration::hours(2)),
     }
     f.deliver().await;
@@ -149,6 +149,11 @@ async fn a_restore_holds_again_what_lacks_a_required_design_though_the_token_can
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, true).await;
     let held = host.report(7, "Tidy up", COMMIT).await;
-    sqlx::query("update instance set restored_at = now()").execute(&f.db).await.unwrap();
+    restore(&f).await;
     assert!(held.len() == 1 && host.statuses().await == held);
+}
+
+async fn restore(f: &Fixture) {
+    f.service.declare_restore().await.unwrap();
+    f.service.open_server(service::Actor::default()).await.unwrap();
 }

@@ -157,7 +157,7 @@ async fn a_restore_from_before_the_merge_turns_the_status_red_again(db: PgPool) 
     f.service.call(&f.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(host.statuses().await, [GREEN]);
 
-    succeed(&mut quorum(&target, &["restore", &file])).await;
+    succeed(&mut quorum(&target, &["restore", "--open", &file])).await;
     let options = ServerOptions { integrations: integrations(KEY), ..ServerOptions::default() };
     let restored = Server::start_with(PgPool::connect(&target).await.unwrap(), options).await;
     restored.advance_clock(Duration::MINUTE);

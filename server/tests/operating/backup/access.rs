@@ -43,8 +43,8 @@ async fn the_command_and_the_operators_page_say_what_a_restore_has_undone(db: Pg
     let restored = restore(&target, &world.back_up().await, &[]).await;
     let server = Server::start(PgPool::connect(&target).await.unwrap()).await;
     let page = async |path| server.signed_in_browser(world.ada.account).await.get(path).await.text;
-    for words in ["restrictions", "guest links", "suspensions", "repeat=true"] {
-        assert_says(&restored, 0, words);
+    assert_says(&restored, 0, "repeat any later changes of access");
+    for words in ["Restrictions", "guest links", "Suspensions", "old server’s log"] {
         assert!(page("/operator").await.contains(words), "{words}");
     }
     assert!(page("/operator/events").await.contains("Restored from a backup"));
@@ -57,6 +57,8 @@ async fn the_command_and_the_operators_page_say_what_a_restore_has_undone(db: Pg
     succeed(quorum(&target, &["backup"]).arg(world.file("later.tar"))).await;
     assert!(before["backup"].is_string() && restore_facts().await == before, "a later backup changes nothing: {before}");
     server.advance_clock(Duration::days(31));
+    assert!(page("/operator").await.contains("Open to everybody"), "a closed server never stops saying so");
+    succeed(&mut quorum(&target, &["recovery", "open"])).await;
     let later = page("/operator").await;
-    assert!(later.contains("Last restore") && !later.contains("repeat=true"));
+    assert!(later.contains("Last restore") && !later.contains("Suspensions"));
 }

@@ -130,7 +130,7 @@ pub async fn describe(url: &str) -> Vec<String> {
         "select conname || pg_get_constraintdef(oid) from pg_constraint where connamespace = 'public'::regnamespace".to_owned(),
         "select tgname || tgenabled::text from pg_trigger where not tgisinternal".to_owned(),
     ];
-    let changed = "'{next_design, next_proposal, backed_up_at, restored_at, restored_from}'::text[]";
+    let changed = "'{next_design, next_proposal, version_floor, revision_floor, backed_up_at, restored_at, restored_from}'::text[]";
     let tables = catalogue::list_tables(&mut db).await.unwrap();
     let kept = "to_jsonb(t) ->> 'action' is distinct from 'restored'";
     parts.extend(

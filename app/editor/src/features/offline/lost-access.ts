@@ -1,13 +1,13 @@
-/** Removes what this device has stored of designs and teams that the user may no longer read. */
+/** Removes what this device has stored of designs and teams that the user may no longer read. What the server does not know stays. */
 import type { StoredAccess as Access, StoredSubject as Subject } from "../../base/contract/generated.ts";
 import { rpc } from "../../base/net/rpc.ts";
 import { forgetChoicesWhere, recentChoices, type Choice } from "../palette/recent-choices.ts";
-import { listStoredProposals, removeCopy, revokeCopy } from "../../sync/offline/copies.ts";
+import { listOutsideTeams, listStoredProposals, removeCopy, revokeCopy } from "../../sync/offline/copies.ts";
 import type { FieldDraft, FieldDrafts } from "../../sync/offline/field-drafts.ts";
 
 interface Stored {
   subject: Subject;
-  apply(access: Access): unknown;
+  apply(access: Exclude<Access, "unknown">): unknown;
 }
 
 /** The server's limit. */
@@ -32,10 +32,21 @@ export async function removeUnreadable(account: string, drafts: FieldDrafts): Pr
       return subject ? [ifLost(subject, () => forgetChoicesWhere(account, ({ id }) => id === choice.id))] : [];
     }),
   ];
+  await applyAccess(stored);
+}
+
+/** Removes the fully synced copies of all teams except these slugs. */
+export async function removeOtherTeams(account: string, teams: readonly string[]): Promise<void> {
+  const proposals = await listOutsideTeams(account, teams);
+  await applyAccess(proposals.map((id) => ({ subject: { id }, apply: () => removeCopy(account, id) })));
+}
+
+/** A restore may have lost what the server does not know, and this device may have the last copy of it. */
+async function applyAccess(stored: Stored[]): Promise<void> {
   while (stored.length > 0) {
     const some = stored.splice(0, MAX_SUBJECTS);
     const answers = await rpc("readers/stored", { subjects: some.map(({ subject }) => subject) });
-    await Promise.allSettled(answers.map((access, at) => some[at]!.apply(access)));
+    await Promise.allSettled(answers.map((access, at) => access !== "unknown" && some[at]!.apply(access)));
   }
 }
 

@@ -2,10 +2,10 @@
 import type { EditorOptions } from "../../base/contract/contract.ts";
 import type { FieldDrafts } from "../../sync/offline/field-drafts.ts";
 import { accountsOf, playableBy, type SignedInUser } from "../../base/session/last-user.ts";
-import { removeUnreadable } from "./lost-access.ts";
+import { removeOtherTeams, removeUnreadable } from "./lost-access.ts";
 import { countUnsentChanges } from "../../sync/offline/store.ts";
 import { runWhenIdle } from "../../base/dom/idle.ts";
-import { removeOtherTeams, removeOtherAccounts } from "../../sync/offline/copies.ts";
+import { removeOtherAccounts } from "../../sync/offline/copies.ts";
 import { whenLoaded } from "../../base/net/chunks.ts";
 
 /** Runs after the page has loaded. Resolves once disallowed copies are removed. */
@@ -13,7 +13,7 @@ export async function prepareOffline(user: SignedInUser, drafts: FieldDrafts): P
   const { account, teams, sample } = user;
   const accounts = accountsOf(account);
   await pageLoaded();
-  // Failures mean that there is no storage, and so nothing to remove.
+  // Failures mean that there is no storage, or no answer from the server. The next page tries again.
   await Promise.allSettled([...accounts.map((own) => removeOtherTeams(own, teams)), removeOtherAccounts(account)]);
   void registerServiceWorker().catch(() => undefined);
   // Without an answer, the next page asks again.

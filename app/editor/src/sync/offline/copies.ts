@@ -66,11 +66,9 @@ async function deleteSynced(store: OfflineStore): Promise<void> {
   for (const { proposal } of await store.labels()) await store.removeIfSynced(proposal);
 }
 
-/** Removes fully synced copies of all teams except these slugs. */
-export async function removeOtherTeams(account: string, teams: readonly string[]): Promise<void> {
-  await withStore(account, async (store) => {
-    for (const { proposal, team } of await store.labels()) if (!teams.includes(team)) await store.removeIfSynced(proposal);
-  });
+/** Lists the proposals whose copies belong to none of the teams with these slugs. */
+export async function listOutsideTeams(account: string, teams: readonly string[]): Promise<string[]> {
+  return withStore(account, async (store) => (await store.labels()).filter(({ team }) => !teams.includes(team)).map(({ proposal }) => proposal));
 }
 
 async function withStore<T>(account: string, action: (store: OfflineStore) => Promise<T>): Promise<T> {

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as Y from "yjs";
 
-import { removeOtherTeams, listCopies, removeOtherAccounts, removeSynced } from "../../../src/sync/offline/copies.ts";
+import { listCopies, removeOtherAccounts, removeSynced } from "../../../src/sync/offline/copies.ts";
+import { removeOtherTeams } from "../../../src/features/offline/lost-access.ts";
 import { SuggestionStore } from "../../../src/sync/suggestions/store.ts";
 import { OfflineCopy } from "../../../src/sync/offline/copy.ts";
 import { storedAccounts, OfflineStore, countUnsentChanges } from "../../../src/sync/offline/store.ts";
@@ -96,19 +97,23 @@ test("removal drops synced content, holds while the page is open, and spares uns
   assert.equal((await visit(account, "unsaved")).text.toString(), "u");
 });
 
-test("copies of teams that allow none are removed, except unsent changes", async () => {
+test("copies of teams that allow none are removed, except unsent changes and what the server does not know", async (t) => {
   const account = newAccount();
   for (const team of ["payments", "ledger"]) {
-    for (const state of ["sent", "unsent"]) {
+    for (const state of ["sent", "unsent", "unknown"]) {
       const page = await visit(account, `${team} ${state}`, { label: { ...LABEL, team, title: `${team} ${state}` } });
       page.text.insert(0, "text");
-      if (state === "sent") page.committed([...page.pending]);
+      if (state !== "unsent") page.committed([...page.pending]);
       await page.copy.close();
     }
   }
+  t.mock.method(globalThis, "fetch", async (_: unknown, { body }: { body: string }): Promise<Response> => {
+    const { subjects } = JSON.parse(body) as { subjects: { id: string }[] };
+    return Response.json(subjects.map(({ id }) => (id.endsWith("unknown") ? "unknown" : "kept")));
+  });
   await removeOtherTeams(account, ["payments"]);
   const titles = (await listed(account)).map(([title]) => title);
-  assert.deepEqual(titles.sort(), ["ledger unsent", "payments sent", "payments unsent"]);
+  assert.deepEqual(titles.sort(), ["ledger unknown", "ledger unsent", "payments sent", "payments unknown", "payments unsent"]);
 });
 
 test("without permission for copies a page stores nothing, reports it, and removes an earlier copy once synced", async () => {

@@ -69,7 +69,7 @@ pub(super) fn version_menu(team: &str, number: i32, decisions: &Decisions) -> An
     let first = decisions.first.iter().map(|first| {
         let facts = decisions.imported.as_ref().filter(|_| first.imported);
         let date = facts.map_or_else(|| when(first.at), |facts| facts.short_date().map(|date| format!("{date} · ")).into_any());
-        (1, "First decision".to_owned(), date)
+        (first.version, "First decision".to_owned(), date)
     });
     let versions = amendments.chain(first);
     let item = |(version, name, date): (i32, String, AnyView)| {

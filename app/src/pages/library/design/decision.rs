@@ -112,7 +112,7 @@ fn card(content: AnyView) -> AnyView {
 }
 
 fn first_view(top: Top, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
-    let FirstDecision { summary, approvers, authors, awaited, imported, at } = first;
+    let FirstDecision { summary, approvers, authors, awaited, imported, at, .. } = first;
     let (heading, summary) = match facts.filter(|_| imported) {
         Some(facts) => (imported_heading("Accepted", &facts), facts.summary),
         None if imported => {
@@ -193,13 +193,13 @@ fn amendment_list(team: &str, number: i32, decisions: &Decisions) -> AnyView {
         .into_any()
     };
     let items: Vec<AnyView> = amendments.into_iter().enumerate().map(item).collect();
-    let first = decisions.first.as_ref().map(|&FirstDecision { at, imported, .. }| {
+    let first = decisions.first.as_ref().map(|&FirstDecision { version, at, imported, .. }| {
         let when = if imported {
             decisions.imported.as_ref().and_then(ImportFacts::short_date).into_any()
         } else {
             view! { <Timestamp at/> }.into_any()
         };
-        view! { <li><span class="muted">{when}</span> <div><a href=links::decision(team, number, 1)>"First decision"</a></div></li> }
+        view! { <li><span class="muted">{when}</span> <div><a href=links::decision(team, number, version)>"First decision"</a></div></li> }
     });
     let heading = heading("Amendments", "earlier", Signal::stored(folded), unfolded);
     view! { <div class="decision-amendments">{heading}<ul class="plain" aria-label="Amendments">{items} {first}</ul></div> }.into_any()

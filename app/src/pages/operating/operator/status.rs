@@ -2,15 +2,18 @@
 
 use api::operator::GetInstanceStatus;
 use leptos::prelude::*;
-use model::instance::{InstanceStatus, LostPicture, LostPictures, Restore, UntrustedProxy};
+use model::instance::{InstanceStatus, LostPicture, LostPictures, UntrustedProxy};
 use model::sentence::format_bytes;
 
+use super::recovery::{self, RecoveryState};
 use super::{count, fact};
 use crate::backend;
 use crate::components::{Notice, ResourceView, SettingGroup, SettingItem, Timestamp, Tone, page_resource};
 
 pub fn section() -> AnyView {
-    let from = page_resource(|| (), |()| backend::call(GetInstanceStatus {}));
+    let recovery = RecoveryState::new();
+    let from = page_resource(move || recovery.version(), |_| backend::call(GetInstanceStatus {}));
+    let render = move |status| render(status, recovery);
     view! { <ResourceView from render/> }.into_any()
 }
 
@@ -22,15 +25,6 @@ fn proxy_warning(UntrustedProxy { address, setting }: UntrustedProxy) -> impl In
             " and restart Quorum."
         </Notice>
     }
-}
-
-fn restore_reminder(&Restore { at, backup, .. }: &Restore) -> AnyView {
-    view! {
-        <Notice tone=Tone::Warning>
-            "This Quorum was restored " <Timestamp at/> {backup.map(|at| view! { ", from a backup made " <Timestamp at/> })} ". " {Restore::ADVICE}
-        </Notice>
-    }
-    .into_any()
 }
 
 fn dispute_reminder(disputes: i64) -> AnyView {
@@ -62,7 +56,7 @@ fn lost_pictures(LostPictures { count: number, first }: LostPictures) -> AnyView
     .into_any()
 }
 
-fn render(status: InstanceStatus) -> AnyView {
+fn render(status: InstanceStatus, recovery: RecoveryState) -> AnyView {
     let InstanceStatus { version, schema, database_bytes, picture_store, failing_jobs, sends_mail, lacks_passkey, .. } = status;
     let reminder = lacks_passkey.then(|| {
         view! {
@@ -72,8 +66,9 @@ fn render(status: InstanceStatus) -> AnyView {
         }
     });
     let proxy = status.untrusted_proxy.map(proxy_warning);
-    let restored = status.restore.as_ref().filter(|restore| restore.is_recent).map(restore_reminder);
-    let last_restore = status.restore.map(|Restore { at, .. }| fact("Last restore", view! { <Timestamp at/> }));
+    let last_restore = status.restore.as_ref().map(|restore| restore.at).map(|at| fact("Last restore", view! { <Timestamp at/> }));
+    let restored =
+        status.restore.filter(|restore| restore.is_closed || restore.is_recent).map(|restore| recovery::steps(restore, recovery));
     let disputes = (status.disputes > 0).then(|| dispute_reminder(status.disputes));
     let lost = (status.lost_pictures.count > 0).then(|| lost_pictures(status.lost_pictures));
     let backup = match status.backed_up_at {

@@ -87,7 +87,8 @@ fn StateNotices() -> impl IntoView {
             let merged = page.merged_version.map(|version| {
                 let link = ctx.team.with_value(|team| links::decision(team, page.design_number, version));
                 let design = ctx.team.with_value(|team| links::design(team, page.design_number));
-                let merged = if version == 1 { "Merged. ".to_owned() } else { format!("Merged as amendment v{version}. ") };
+                let merged =
+                    if page.first_version == Some(version) { "Merged. ".to_owned() } else { format!("Merged as amendment v{version}. ") };
                 view! {
                     <Notice tone=Tone::Success>
                         {merged} <a href=link>"Read the decision"</a> " · " <a href=design>"Read the accepted text"</a>

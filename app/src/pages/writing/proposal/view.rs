@@ -56,7 +56,7 @@ pub(super) fn text_name(side: ComparisonSide, page: &ProposalPage) -> String {
         Live => "Final text".into(),
         Suggested => "With suggestions".into(),
         Version(0) => "Empty text".into(),
-        Version(1) => "First accepted text".into(),
+        Version(number) if page.first_version == Some(number) => "First accepted text".into(),
         Version(number) => format!("Amendment v{number}"),
         ComparisonSide::At(_) => "Earlier text".into(),
     }

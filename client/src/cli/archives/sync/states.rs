@@ -27,6 +27,10 @@ impl Run<'_> {
             return Ok(());
         }
         let number = design.number;
+        // After a restore, the first version can have a higher number too.
+        if self.sender.api.list_versions(&crate::api::DesignRef { team: self.sender.team.into(), design: number }).await?.len() < 2 {
+            return Ok(());
+        }
         if self.is_dry {
             self.note(path, Outcome::Superseded, format!("D-{number} would be marked as superseded, if its successor is accepted."));
             return Ok(());

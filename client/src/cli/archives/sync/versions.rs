@@ -44,10 +44,10 @@ pub struct Lineage {
     pub last: Option<Snapshot>,
 }
 
-/// Loads the versions from 1 to `latest`, as they are written to `path`.
+/// Loads the versions up to `latest`, as they are written to `path`.
 pub async fn load(api: &Api, place: &DesignRef, latest: i32, path: &str) -> Result<Vec<Version>> {
     let mut versions = Vec::new();
-    for version in 1..=latest {
+    for version in api.list_versions(place).await?.into_iter().filter(|version| *version <= latest) {
         let record: DecisionRecord = api.get(&format!("{}/decisions/{version}", place.path())).await?;
         let (text, pictures) = export::as_file(path, &api.find_text(place, Some(TextName::Version(version))).await?.0, &record.pictures);
         let accepted = AcceptedFile { version, text_hash: archive::describe(path, &text).text_hash, pictures: record.pictures.clone() };

@@ -69,6 +69,8 @@ impl From<StandingAndState> for DesignStanding {
 
 #[derive(Serialize, ToSchema)]
 pub struct FirstDecisionItem {
+    /// The version that it made. That is 1, unless a restore has skipped numbers.
+    version: i32,
     /// What was decided and why. Can be empty.
     summary: String,
     /// The names of the people whose approvals counted.
@@ -80,8 +82,8 @@ pub struct FirstDecisionItem {
 }
 
 impl From<FirstDecision> for FirstDecisionItem {
-    fn from(FirstDecision { summary, approvers, imported, at, .. }: FirstDecision) -> Self {
-        Self { summary, approvers: approvers.into_iter().map(|person| person.name).collect(), imported, at }
+    fn from(FirstDecision { version, summary, approvers, imported, at, .. }: FirstDecision) -> Self {
+        Self { version, summary, approvers: approvers.into_iter().map(|person| person.name).collect(), imported, at }
     }
 }
 

@@ -66,6 +66,8 @@ pub struct ProposalDetails {
     pub edited: bool,
     /// Whether its text is on hold.
     pub held: bool,
+    /// The accepted version that it is based on, or 0. After its merge, that is the version that it replaced.
+    pub base: i32,
     /// The version that it became.
     pub merged_version: Option<i32>,
     pub close_reason: Option<String>,
@@ -99,6 +101,7 @@ impl ProposalDetails {
             by: page.by.into(),
             edited: page.edited,
             held: page.held_by.is_some(),
+            base: page.base,
             merged_version: page.merged_version,
             close_reason: page.close_reason,
             open_threads: page.open_threads,

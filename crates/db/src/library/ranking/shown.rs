@@ -103,7 +103,7 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
         left join lateral (
             select at, nullif(coalesce(summary, why), '') as words
             from written_decisions
-            where design = designs.id and (version = 1 or version is null and not exists (
+            where design = designs.id and (version is not null or not exists (
                 select from proposals where design = designs.id and state in ('draft', 'in_review')
             ))
             order by version nulls last, at desc

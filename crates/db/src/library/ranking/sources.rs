@@ -69,7 +69,7 @@ pub async fn list_decisions(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::
         r#"
         select decided.version, proposals.number as proposal, decided.erased_names as "erased_names!",
             concat_ws(
-                E'\n\n', decided.summary, decided.why, case when decided.version > 1 then proposals.title end,
+                E'\n\n', decided.summary, decided.why, case when previous_version($1, decided.version) > 0 then proposals.title end,
                 (select coalesce(corrected_words, words) from summaries where design = $1 and version = decided.version),
                 (select string_agg(outcome ->> 'words', E'\n\n') from jsonb_array_elements(decided.outcomes) as outcome)
             ) as "words!"

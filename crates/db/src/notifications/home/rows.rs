@@ -78,7 +78,8 @@ pub async fn load_rows(
         r#"
         select proposals.id as "id!", proposals.number as "number!", proposals.title as "title!", designs.number as "design!",
             designs.title as "design_title!", standing(designs, $2, $3) as "standing!: Json<Standing>", proposals.merged_version as "version?",
-            coalesce(proposals.merged_version - 1, designs.version) > 0 as "is_change!", designs.team as "team!",
+            coalesce(previous_version(designs.id, proposals.merged_version), designs.version) > 0 as "is_change!",
+            designs.team as "team!",
             proposals.created_by as "by?", (select name from accounts where id = proposals.created_by) as "by_name?",
             ($3::timestamptz at time zone (select usable_zone(time_zone) from teams where id = designs.team))::date as "today!",
             proposals.due as "due?", proposals.nudged_at as "nudged_at?",

@@ -21,7 +21,8 @@ cross join lateral (
     select coalesce(note_by, created_by), note_via, null, note, created_at
     from revisions
     where (inbox.reason = 'review_requested' and not inbox.detail ? 'nudged' or inbox.detail ->> 'news' = 'sent')
-        and proposal = inbox.proposal and number = coalesce((inbox.detail ->> 'revision')::integer, 1)
+        and proposal = inbox.proposal
+        and number = coalesce((inbox.detail ->> 'revision')::integer, (select min(number) from revisions where proposal = inbox.proposal))
     union all
     select merged_by, via, null, coalesce(corrected_summary, summary), merged_at
     from decisions

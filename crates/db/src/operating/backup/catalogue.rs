@@ -7,10 +7,10 @@ use uuid::Uuid;
 use super::quote;
 use crate::MIGRATIONS;
 
-/// The tables that a backup leaves out. A restore runs the migrations itself, `changes` holds transaction numbers that mean nothing in
-/// another cluster, rate limits expire within hours, and the server builds the large index of ranked search again.
-pub const LEFT_OUT: [&str; 7] =
-    ["_sqlx_migrations", "changes", "rate_limits", "search_postings", "search_queue", "search_remarks", "search_texts"];
+/// The tables that a backup leaves out. A restore runs the migrations itself, `changes` and `restore_mark` hold transaction numbers that
+/// mean nothing in another cluster, rate limits expire within hours, and the server builds the large index of ranked search again.
+pub const LEFT_OUT: [&str; 8] =
+    ["_sqlx_migrations", "changes", "rate_limits", "restore_mark", "search_postings", "search_queue", "search_remarks", "search_texts"];
 
 /// The column types whose binary form means the same in every cluster and version of PostgreSQL.
 pub const PORTABLE_TYPES: [&str; 14] =

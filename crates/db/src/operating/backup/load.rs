@@ -1,6 +1,5 @@
 //! Fills a database from a backup. All of it is one transaction, so a restore that fails changes nothing.
 
-use platform::clock::fresh_id;
 use sqlx::postgres::PgCopyIn;
 use sqlx::{PgConnection, Postgres, Transaction};
 use time::OffsetDateTime;
@@ -121,15 +120,10 @@ pub async fn update_pictures(db: &mut PgConnection, teams: &[Uuid], hashes: &[&[
     .map(drop)
 }
 
-/// Skips numbers of designs in each team, and of proposals in each design.
-pub async fn skip_numbers(db: &mut PgConnection, count: i32) -> sqlx::Result<()> {
-    sqlx::query("update teams set next_design = next_design + $1").bind(count).execute(&mut *db).await?;
-    sqlx::query("update designs set next_proposal = next_proposal + $1").bind(count).execute(db).await.map(drop)
-}
-
-/// Signs everybody out, including those who were halfway through signing in.
+/// Signs everybody out, including those who were halfway through signing in, and revokes every API token.
 pub async fn end_sessions(db: &mut PgConnection) -> sqlx::Result<()> {
-    sqlx::raw_sql("delete from sessions; delete from challenges").execute(db).await.map(drop)
+    let statements = "delete from sessions; delete from challenges; update tokens set revoked_at = now() where revoked_at is null";
+    sqlx::raw_sql(statements).execute(db).await.map(drop)
 }
 
 /// Switches every connection off and gives up what waits for it, which the original sends.
@@ -139,21 +133,13 @@ pub async fn switch_off_connections(db: &mut PgConnection, why: &str) -> sqlx::R
     sqlx::query(statement).bind(why).execute(db).await.map(drop)
 }
 
-/// Records the restore, and returns whether mail is paused. The backup of a paused copy stays paused.
-pub async fn record(db: &mut PgConnection, backed_up_at: OffsetDateTime, pause_mail: bool) -> sqlx::Result<bool> {
-    sqlx::query_scalar(
-        "with event as (
-             insert into security_events (id, at, action, detail, awaits_log)
-             values ($3, clock_timestamp(), 'restored', to_char($1 at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS \"UTC\"'), true)
-         )
-         update instance set restored_at = clock_timestamp(), restored_from = $1, backed_up_at = $1, mail_paused = mail_paused or $2
-         returning mail_paused",
-    )
-    .bind(backed_up_at)
-    .bind(pause_mail)
-    .bind(fresh_id())
-    .fetch_one(db)
-    .await
+/// Records the backup's time, and returns whether mail is paused. The backup of a paused copy stays paused.
+pub async fn record_backup(db: &mut PgConnection, backed_up_at: OffsetDateTime, pause_mail: bool) -> sqlx::Result<bool> {
+    sqlx::query_scalar("update instance set backed_up_at = $1, mail_paused = mail_paused or $2 returning mail_paused")
+        .bind(backed_up_at)
+        .bind(pause_mail)
+        .fetch_one(db)
+        .await
 }
 
 /// Lists the next documents by id, each with its team's slug.

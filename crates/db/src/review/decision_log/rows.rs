@@ -94,8 +94,9 @@ pub async fn load_rows(
         r#"
         select proposals.id as "id!", proposals.number as "proposal!", teams.slug as "slug!", teams.name as "team!",
             coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!", standing(designs, $1, $3) as "standing!: Json<Standing>",
-            coalesce(log.version > 1, proposals.base > 0) as "is_change!",
-            case when coalesce(log.version > 1, proposals.base > 0) then proposals.title else designs.title end as "title!",
+            coalesce(previous_version(designs.id, log.version), proposals.base) > 0 as "is_change!",
+            case when coalesce(previous_version(designs.id, log.version), proposals.base) > 0 then proposals.title else designs.title end
+                as "title!",
             log.version as "version?", log.outcome as "outcome!", log.at as "at!", log.is_imported as "is_imported!",
             left(coalesce(log.summary, log.why, ''), 4000) as "summary!",
             accounts.id as "by?", accounts.name as "by_name?",

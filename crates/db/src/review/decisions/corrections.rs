@@ -13,7 +13,7 @@ use crate::decode::person;
 pub async fn find_merge_summary(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sqlx::Result<Option<String>> {
     let query = sqlx::query_scalar!(
         "
-        select coalesce(summary, nullif(why, ''), (select title from proposals where id = proposal and version > 1))
+        select coalesce(summary, nullif(why, ''), (select title from proposals where id = proposal and previous_version($1, version) > 0))
         from written_decisions
         where design = $1 and version = $2
         ",

@@ -37,9 +37,9 @@ pub async fn list_summaries(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::
         from (
             select version, coalesce(corrected_words, words) as words, account, via, at from summaries where design = $1
             union all
-            select 1, coalesce(summary, why), (select merged_by from decisions where design = $1 and version = 1), null, at
-            from written_decisions
-            where design = $1 and version = 1
+            select version, coalesce(summary, why), (select merged_by from decisions where design = $1 and version = first.version), null, at
+            from written_decisions as first
+            where design = $1 and version = (select min(number) from versions where design = $1)
         ) as said
         left join accounts on accounts.id = said.account
         where said.words <> ''

@@ -72,8 +72,9 @@ pub async fn find_left_out_title(db: impl PgExecutor<'_>, proposal: ProposalId) 
         select proposals.title
         from proposals
         join designs on designs.id = proposals.design
-        join versions as first on first.design = designs.id and first.number = 1 and first.title = designs.title
-        where proposals.id = $1 and proposals.left_out_of = 1 and not exists (select from history where proposal = $1 and verb = 'renamed')
+        join versions as first on first.design = designs.id and first.number = proposals.left_out_of and first.title = designs.title
+        where proposals.id = $1 and previous_version(designs.id, first.number) = 0
+            and not exists (select from history where proposal = $1 and verb = 'renamed')
         ",
         proposal.0,
     );

@@ -30,6 +30,8 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             pull_requests: Vec::new(),
             retired: Some(parse_enum(&row.design_state)?).filter(|state| is_retired(*state)),
             version: row.version,
+            first_version: row.first_version,
+            revision_floor: row.revision_floor,
             base: row.base,
             held_by: row.held.then(|| person(row.holder, row.holder_name)),
             close_reason: row.close_reason,

@@ -6,7 +6,7 @@ fn on(day: &str) -> Moment {
 
 fn accepted(version: i32, source: Source) -> Standing {
     let words = LeadingWords { source, text: "We never retry.".into(), when: Some(on("2027-05-14")) };
-    Standing { state: DesignState::Accepted, version, words: Some(words), ..Standing::default() }
+    Standing { state: DesignState::Accepted, version, versions: (1..=version).collect(), words: Some(words), ..Standing::default() }
 }
 
 fn ended(state: DesignState, successor: Option<i32>) -> Standing {
@@ -45,6 +45,8 @@ fn an_amendment_does_not_erase_what_was_built() {
     assert_eq!(said[0], "Built as of 2 August 2027.");
     assert_eq!(said[1], "Built as of 2 August 2027. One later amendment is not built yet.");
     assert_eq!(said[2], "Built as of 2 August 2027. 2 later amendments are not built yet.");
+    let restored = Standing { built, versions: vec![1, 102], ..accepted(102, Source::Summary) };
+    assert_eq!(restored.say_built().unwrap(), said[1]);
 }
 
 #[test]

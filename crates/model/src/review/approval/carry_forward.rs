@@ -11,6 +11,8 @@ use crate::review::Verdict;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditorialRevision {
     pub number: i32,
+    /// The revision that it rewords.
+    pub previous: i32,
     pub by: Person,
 }
 
@@ -24,11 +26,11 @@ pub fn carry_forward_source(
     authors: &[AccountId],
     account: AccountId,
 ) -> Option<i32> {
-    let (first, newest) = (editorial.first()?.number, editorial.last()?.number);
+    let reworded = editorial.first()?.previous..editorial.last()?.number;
     let (verdict, from) = current_verdict_of(submitted, account)?;
     let answered = submitted
         .iter()
         .any(|submitted| submitted.by.id == Some(account) && submitted.revision > from && submitted.verdict != Verdict::Comment);
     let eligible = verdict == Verdict::Approve && !answered && !authors.contains(&account);
-    (eligible && (first - 1..newest).contains(&from)).then_some(from)
+    (eligible && reworded.contains(&from)).then_some(from)
 }

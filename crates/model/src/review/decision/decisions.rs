@@ -92,6 +92,7 @@ impl Summary {
 /// The merge that accepted a design.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct FirstDecision {
+    pub version: i32,
     /// What was decided or, if the merge did not say, the proposal's reason. Can be empty.
     pub summary: String,
     /// Whose approvals counted.

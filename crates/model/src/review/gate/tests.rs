@@ -178,7 +178,7 @@ fn the_approval_requirement_names_the_requested_reviewers() {
 
 #[test]
 fn the_approval_requirement_names_approvals_that_can_be_carried_forward() {
-    let editorial = vec![EditorialRevision { number: 2, by: person(0) }];
+    let editorial = vec![EditorialRevision { number: 2, previous: 1, by: person(0) }];
     let given = vec![submitted(1, Verdict::Approve, 1), submitted(0, Verdict::Approve, 1)];
     let who = |editorial| find_requirement(&GateFacts { verdicts: given.clone(), editorial, ..ready() }, RequirementName::Approved).who;
     let anybody = "Anyone who may comment and has not written in this text can approve it.";

@@ -17,6 +17,8 @@ pub struct StepFacts {
     pub viewer: Viewer,
     /// The newest revision, or 0 for a draft.
     pub revision: i32,
+    /// The lowest number that the next revision may have.
+    pub revision_floor: i32,
     /// The opener and then the writers, as far as they can still edit it.
     pub authors: Vec<Person>,
     /// If no author is left, the design's owner, or else the team's admins.

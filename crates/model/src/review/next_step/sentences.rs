@@ -26,7 +26,7 @@ impl StepFacts {
             Step::ResolveConflicts if self.conflicts == 1 => "resolve the conflict".into(),
             Step::ResolveConflicts => format!("resolve {} conflicts", self.conflicts),
             Step::Send if revision == 0 => "send it for review".into(),
-            Step::Send => format!("send revision {}", revision + 1),
+            Step::Send => format!("send revision {}", crate::numbering::next_number(revision, self.revision_floor)),
             Step::Merge => self.name_awaited().map_or_else(|| "merge it".into(), |who| format!("decide whether to merge without {who}")),
             Step::SendAnswers => "send your answers".into(),
             Step::Answer => self.answering(turn, is_yours),

@@ -39,6 +39,7 @@ fn sent() -> StepFacts {
         has_shared_answers: false,
         viewer: Viewer { account: person(ADA).id.unwrap(), may_edit: true, drafts: 0, has_answers: false },
         revision: 1,
+        revision_floor: 1,
         authors: vec![person(ADA)],
         is_edited: false,
         is_outdated: false,

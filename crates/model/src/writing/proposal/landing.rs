@@ -68,7 +68,7 @@ pub fn has_unsent_answers(visit: Visit<'_>) -> bool {
 pub fn send_label(visit: Visit<'_>) -> String {
     match visit.page.newest_revision() {
         None => "Send for review".into(),
-        Some(newest) if visit.page.edited || visit.page.is_outdated() => format!("Send revision {}", newest + 1),
+        Some(_) if visit.page.edited || visit.page.is_outdated() => format!("Send revision {}", visit.page.next_revision()),
         Some(_) if matches!(visit.page.own_step(), Some(Step::Answer | Step::SendAnswers | Step::Revise)) || has_unsent_answers(visit) => {
             "Send answers".into()
         }

@@ -103,7 +103,8 @@ pub fn preceding(to: ComparisonSide, page: &ProposalPage) -> Option<ComparisonSi
     match to {
         Revision(number) => {
             let reviewed = page.last_reviewed.filter(|reviewed| *reviewed < number).map(Revision);
-            reviewed.or(accepted).or((number > 1).then(|| Revision(number - 1)))
+            let earlier = page.revisions.iter().map(|revision| revision.number).find(|earlier| *earlier < number);
+            reviewed.or(accepted).or(earlier.map(Revision))
         }
         Live => page.newest_revision().map(Revision).or(accepted),
         Suggested => Some(Live),

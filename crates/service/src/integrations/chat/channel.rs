@@ -53,7 +53,11 @@ fn compose(news: &News, links: &Links, team: &str) -> Option<Paragraph> {
         }
         MERGED => {
             let version = news.version?;
-            let text = format!("{actor} merged revision {}. {}", news.revision?, notice.unwrap_or_else(|| describe_merge(version)));
+            let text = format!(
+                "{actor} merged revision {}. {}",
+                news.revision?,
+                notice.unwrap_or_else(|| describe_merge(&news.standing, version))
+            );
             (format!("{design}/decisions/{version}"), text, news.summary.as_ref())
         }
         CLOSED => {

@@ -64,7 +64,7 @@ impl Service {
         // An export leaves Quorum, so it names no restricted successor.
         let standing =
             db::designs::find_standing(&self.db, design, None, self.clock.now()).await?.ok_or_else(|| Error::not_found("design"))?;
-        for version in 1..=row.version {
+        for &version in standing.versions.iter().filter(|version| **version <= row.version) {
             let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
             self.anonymise_deleted(&mut decision).await?;
             let risks = self.list_risks(design, Some(version)).await?;

@@ -41,7 +41,8 @@ impl Service {
         let all = db::sources::list_designs(&self.db, (grant.team, grant.account), 1..=i32::MAX, false, None).await?;
         let own = all.iter().find(|row| row.id == design.0).and_then(|row| Some((row.version, row.path.clone()?)));
         let Some((version, path)) = own else { return Ok(None) };
-        let first = db::versions::find_by_number(&self.db, design, 1).await?;
+        let Some(&first) = db::versions::list_numbers(&self.db, design).await?.first() else { return Ok(None) };
+        let first = db::versions::find_by_number(&self.db, design, first).await?;
         let Some((first, latest)) = first.zip(db::versions::find_by_number(&self.db, design, version).await?) else { return Ok(None) };
         run_cpu(first.text.len() + latest.text.len(), move || {
             let files: Vec<(i32, &str)> = all.iter().map(|row| (row.number, row.path.as_deref().unwrap_or_default())).collect();

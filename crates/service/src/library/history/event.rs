@@ -68,6 +68,9 @@ pub enum Event {
     Merged {
         revision: i32,
         version: i32,
+        /// See [`replaced_version`].
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        previous: Option<i32>,
         /// Set if the new version was declared built, or the design was implemented before.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         built: Option<bool>,
@@ -105,6 +108,9 @@ pub enum Event {
     /// Quorum applied a newly accepted version to an open proposal.
     Arrived {
         version: i32,
+        /// See [`replaced_version`].
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        previous: Option<i32>,
     },
     /// `resolution` is `mine`, `theirs` or `new`.
     #[serde(rename = "resolved_conflict")]
@@ -282,4 +288,9 @@ impl From<&ProposalContext> for Subject {
     fn from(context: &ProposalContext) -> Self {
         Self { design: context.design, proposal: Some(context.proposal) }
     }
+}
+
+/// Returns the version that an event's `version` replaced, or 0. Events without `previous` were stored when versions skipped no numbers.
+pub(crate) fn replaced_version(version: i32, previous: Option<i32>) -> i32 {
+    previous.unwrap_or(version - 1)
 }

@@ -28,14 +28,14 @@ impl Event {
             Self::TextRestored { to, .. } => format!("restored the text{of} to {to}"),
             Self::Closed { reason, closed_as } => format!("{} {it}: {reason}", closed_as.map_or("closed", ClosedAs::as_str)),
             Self::Reopened => format!("reopened {it}"),
-            Self::Merged { revision, version, built } => format!("merged revision {revision}{of}{}", describe_version(*version, *built)),
+            &Self::Merged { revision, version, previous, built } => describe_merge(revision, &of, version, previous, built),
             Self::SummaryCorrected { earlier, words, .. } => format!("corrected a summary from “{earlier}” to “{words}”"),
             Self::BuiltDifferently { reason } => format!("said that the design was built differently: {reason}"),
             Self::Confirmed { next, .. } => describe_confirmation(next.as_deref()),
             Self::FollowUpChanged { name, due, .. } => format!("changed a follow-up, which {name} now has until {}", say_stored_date(due)),
             Self::RiskRetired { reason, .. } => format!("retired a risk: {reason}"),
             Self::Summarised { version, words } => format!("said what holds after amendment v{version}: {words}"),
-            Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
+            Self::Arrived { version, .. } => format!("brought amendment v{version} into {it}"),
             Self::ConflictResolved { version, resolution } => describe_conflict(&of, *version, resolution),
             Self::StateChanged { reason, reinstated: true, .. } => format!("reinstated it: {reason}"),
             Self::StateChanged { state, successor, reason, .. } => describe_state(*state, *successor, reason),
@@ -73,12 +73,13 @@ impl Event {
 }
 
 /// Says what a merge made, and what became of the design's being built.
-fn describe_version(version: i32, built: Option<bool>) -> String {
-    let amendment = if version > 1 { format!(" as amendment v{version}") } else { String::new() };
+fn describe_merge(revision: i32, of: &str, version: i32, previous: Option<i32>, built: Option<bool>) -> String {
+    let amendment = if super::replaced_version(version, previous) > 0 { format!(" as amendment v{version}") } else { String::new() };
+    let merged = format!("merged revision {revision}{of}{amendment}");
     match built {
-        None => amendment,
-        Some(true) => format!("{amendment}, and said that it is built too"),
-        Some(false) => format!("{amendment}. It is not marked as built, so the design is accepted instead of implemented"),
+        None => merged,
+        Some(true) => format!("{merged}, and said that it is built too"),
+        Some(false) => format!("{merged}. It is not marked as built, so the design is accepted instead of implemented"),
     }
 }
 

@@ -185,7 +185,7 @@ pub(super) fn decision_words(line: &DecisionLine) -> Option<String> {
 
 /// Returns the leading words of an amended design.
 pub(super) fn words_of_today(standing: &Standing) -> Option<String> {
-    (standing.version > 1).then(|| truncate_quote(&render::strip_markup(&standing.dated_words()), 2 * MAX_LINE_CHARS))
+    standing.is_amendment(standing.version).then(|| truncate_quote(&render::strip_markup(&standing.dated_words()), 2 * MAX_LINE_CHARS))
 }
 
 /// [`Standing::introduce`] for HTML.

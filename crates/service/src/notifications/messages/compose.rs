@@ -6,6 +6,7 @@ use db::quotes::{Remark, Statement, Subject};
 use model::inbox::{InboxDetail, InboxReason, MentionContext, WatchEvent};
 use model::next_step::{Step, StepFacts};
 use model::proposal::FIRST_PROPOSAL;
+use model::standing::Standing;
 use render::rich_text::{Line, Span};
 
 use super::Message;
@@ -46,8 +47,8 @@ pub(super) fn restricted(rows: &[InboxRow], links: &Links) -> Message {
 }
 
 /// Says what became of a merged proposal.
-pub(crate) fn describe_merge(version: i32) -> String {
-    if version == 1 { "The design is accepted.".into() } else { format!("It is amendment v{version}.") }
+pub(crate) fn describe_merge(standing: &Standing, version: i32) -> String {
+    if standing.is_amendment(version) { format!("It is amendment v{version}.") } else { "The design is accepted.".into() }
 }
 
 impl News {
@@ -93,7 +94,7 @@ impl News {
         }
         if let Some(version) = self.subject.version.filter(|_| detail.news == Some(WatchEvent::Merged)) {
             let link = format!("{}/decisions/{version}", links.design(slug, *design, None));
-            return (Some(describe_merge(version)), "Read the decision", link);
+            return (Some(describe_merge(standing, version)), "Read the decision", link);
         }
         let link = links.page(&entry_link(first));
         let Some(facts) = self.facts.as_ref().filter(|_| detail.decided.is_none()) else { return (None, OPEN, link) };

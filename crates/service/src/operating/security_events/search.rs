@@ -72,12 +72,15 @@ impl Service {
         let rows = db::security_events::list(&self.db, query, after, PAGE_SIZE + 1).await?;
         let (rows, next) = keyset::page(rows, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.id));
         let events = rows.into_iter().map(|row| {
-            let words = words(&row.action);
-            let text = if row.detail.is_empty() { words.to_owned() } else { format!("{words}: {}", row.detail) };
+            let text = describe(&row.action, &row.detail);
             SecurityEvent { action: row.action, text, actor: row.actor, subject: row.subject, address: row.address, at: row.at }
         });
         Ok(Page { items: events.collect(), next })
     }
+}
+
+pub(super) fn describe(action: &str, detail: &str) -> String {
+    if detail.is_empty() { words(action).to_owned() } else { format!("{}: {detail}", words(action)) }
 }
 
 /// An action that only a newer version knows stands for itself.

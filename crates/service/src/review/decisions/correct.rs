@@ -36,7 +36,7 @@ impl Handle<CorrectSummary> for Service {
         }
         if let Some(last) = repeated.last() {
             db::decisions::correct_summaries(&mut change.tx, design, first..=last.version, words).await?;
-            if first == 1 && version > 1 {
+            if first < version && !db::versions::is_amendment(&mut *change.tx, design, first).await? {
                 db::decisions::correct_merge_summary(&mut change.tx, design, first, words).await?;
             }
         }

@@ -75,6 +75,7 @@ impl Service {
             corrections: db::decisions::list_corrections(&self.db, design).await?,
             approvers: all_approvers,
             first: Some(FirstDecision {
+                version: first.version,
                 summary: first.summary.clone(),
                 approvers,
                 authors,

@@ -32,7 +32,10 @@ impl Handle<UpdateSummary> for Service {
 impl Service {
     /// Returns what was said to hold after an amendment.
     pub(crate) async fn find_summary(&self, design: DesignId, version: i32) -> sqlx::Result<Option<Summary>> {
-        Ok(db::decisions::list_summaries(&self.db, design).await?.into_iter().find(|one| version > 1 && one.version == version))
+        if !db::versions::is_amendment(&self.db, design, version).await? {
+            return Ok(None);
+        }
+        Ok(db::decisions::list_summaries(&self.db, design).await?.into_iter().find(|one| one.version == version))
     }
 }
 
@@ -58,7 +61,7 @@ pub(crate) async fn confirm_or_rewrite(
 
 async fn save(change: &mut Change, (design, version): (DesignId, i32), field: &str, words: &str) -> Result<()> {
     let words = text_fields::limited(field, words, MAX_SUMMARY)?;
-    if version < 2 {
+    if !db::versions::is_amendment(&mut *change.tx, design, version).await? {
         return Err(Error::invalid(field, "This design has no amendments yet, so its summary cannot be updated."));
     }
     if !db::decisions::insert_summary(&mut change.tx, design, version, words, change.by.account, change.at).await? {

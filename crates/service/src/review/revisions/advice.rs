@@ -44,7 +44,8 @@ impl Service {
         }
         let draft = self.draft_revision(context.proposal).await?;
         let (mut change, context) = self.change_proposal(grant, context.proposal).await?;
-        insert_or_find(&mut change, &context, &draft, false).await?;
+        let newest = db::revisions::find_latest(&mut *change.tx, context.proposal).await?;
+        insert_or_find(&mut change, &context, &draft, newest.as_ref(), false).await?;
         requests::request(&mut change, &context, &[], &draft.architecture.touched).await?;
         let mut owners: Vec<Person> = Vec::new();
         for request in db::reviews::list_requests(&mut *change.tx, context.proposal).await? {

@@ -133,6 +133,9 @@ impl Service {
         arrival: &Arrival,
         replaces_guest: bool,
     ) -> Result<SignedIn> {
+        if db::recovery::is_closed(&mut *change.tx).await? {
+            return Err(Error::unavailable(model::recovery::CLOSED));
+        }
         let email = arrival.email().ok_or_else(expired)?;
         let name: String = arrival.identity.name.as_deref().or(email.split('@').next()).unwrap_or_default().chars().take(100).collect();
         let new = NewAccount {
@@ -161,6 +164,8 @@ impl Service {
         }
         change.actor = change.actor.known_as(account);
         change.log(Action::IdentityLinked, account, &arrival.provider_name);
+        // The link can end the sessions that began with the password, but the provider has just confirmed this one.
+        db::sessions::update_provider(&mut change.tx, &client.session, arrival.identity.provider, change.at + PROOF_LIFETIME).await?;
         self.admit(change, account, &arrival).await?;
         Ok(Outcome::Proceed(arrival.next))
     }
@@ -178,6 +183,7 @@ impl Service {
         if !db::identities::upsert(&mut change.tx, identity, account, change.at).await? {
             return Err(Error::forbidden(format!("This {} account is linked to another Quorum account already.", arrival.provider_name)));
         }
+        change.end_password_sessions(Some(account)).await?;
         if let Some(name) = identity.name.as_deref().filter(|name| *name != current.name) {
             db::accounts::update_name(&mut change.tx, account, name).await?;
         }

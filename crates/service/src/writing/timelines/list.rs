@@ -15,7 +15,7 @@ use model::timeline::{TimelineEntry, TimelineKind};
 use serde_json::Value;
 
 use crate::input::keyset;
-use crate::library::history::Event;
+use crate::library::history::{Event, replaced_version};
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
@@ -126,11 +126,13 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
             let texts = match event {
                 Event::Sent { revision } => (TimelineKind::Sent, Some(ComparisonSide::Revision(revision)), None),
                 Event::TextRestored { to, before } => (TimelineKind::PutBack, Some(to.side()), before.map(ComparisonSide::At)),
-                Event::Arrived { version } => {
-                    (TimelineKind::Arrived, Some(ComparisonSide::Version(version)), Some(ComparisonSide::Version(version - 1)))
+                Event::Arrived { version, previous } => {
+                    let before = ComparisonSide::Version(replaced_version(version, previous));
+                    (TimelineKind::Arrived, Some(ComparisonSide::Version(version)), Some(before))
                 }
-                Event::Merged { revision, version, .. } => {
-                    (TimelineKind::Merged, Some(ComparisonSide::Revision(revision)), Some(ComparisonSide::Version(version - 1)))
+                Event::Merged { revision, version, previous, .. } => {
+                    let before = ComparisonSide::Version(replaced_version(version, previous));
+                    (TimelineKind::Merged, Some(ComparisonSide::Revision(revision)), Some(before))
                 }
                 Event::Created { .. } | Event::Imported { .. } => (TimelineKind::Began, stored, None),
                 Event::Proposed { .. } => (TimelineKind::Began, Some(ComparisonSide::Version(origin.base)), None),

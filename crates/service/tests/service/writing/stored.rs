@@ -1,8 +1,9 @@
 //! What a browser may keep of the things that it has stored.
 
+use api::designs::DeleteDesign;
 use api::readers::{ListStoredAccess, SetRestricted};
 use api::threads::Reply;
-use model::stored::StoredAccess::{Kept, Lost, Restricted};
+use model::stored::StoredAccess::{Kept, Lost, Restricted, Unknown};
 use model::stored::StoredSubject;
 use model::thread::Kind;
 use platform::clock::fresh_id;
@@ -32,17 +33,15 @@ async fn everything_about_a_restricted_design_is_lost_to_those_who_are_no_reader
 }
 
 #[testkit::test]
-async fn what_does_not_exist_is_lost_unless_a_restore_may_have_taken_it(db: PgPool) {
+async fn what_was_deleted_is_lost_and_what_the_server_never_knew_is_not(db: PgPool) {
     let world = World::new(db).await;
-    let subjects = vec![StoredSubject::Id { id: fresh_id() }, place(Some(7))];
+    let (number, proposal) = world.create_design().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    world.service.call(&world.di, DeleteDesign { team: SLUG.into(), number, title: "Ledger".into() }).await.unwrap();
+    let mut subjects = [proposal.0, thread.0, fresh_id()].map(|id| StoredSubject::Id { id }).to_vec();
+    subjects.push(place(Some(7)));
     let access = async || world.service.call(&world.bo, ListStoredAccess { subjects: subjects.clone() }).await.unwrap();
-    assert_eq!(access().await, [Lost, Lost]);
-    sqlx::query("update instance set restored_at = now() + interval '1 minute'").execute(&world.db).await.unwrap();
-    assert_eq!(access().await, [Kept, Kept]);
-    let restored_later = "update instance set restored_from = now() + interval '1 day', restored_at = now() + interval '2 days'";
-    sqlx::query(restored_later).execute(&world.db).await.unwrap();
-    assert_eq!(access().await[0], Lost, "it was in the backup, so it has been deleted");
-    sqlx::query("update instance set restored_from = null").execute(&world.db).await.unwrap();
-    sqlx::query("update instance set restored_at = now() - interval '1 hour'").execute(&world.db).await.unwrap();
-    assert_eq!(access().await[0], Lost, "it was made after the restore");
+    assert_eq!(access().await, [Lost, Lost, Unknown, Lost]);
+    world.service.declare_restore().await.unwrap();
+    assert_eq!(access().await, [Lost, Lost, Unknown, Kept]);
 }

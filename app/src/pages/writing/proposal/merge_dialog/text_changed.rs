@@ -43,7 +43,7 @@ pub(super) fn TextChangedOptions(
                 "The text or title changed after revision " {newest} ". " <a href=changes on:click=move |_| dialogs.merging.set(false)>"See what changed"</a> ", then either:"
             </p>
             <div class="line">
-                <button type="button" class="button" on:click=send>"Send it as revision " {move || newest() + 1}</button>
+                <button type="button" class="button" on:click=send>"Send it as revision " {move || ctx.page.with(model::proposal::ProposalPage::next_revision)}</button>
                 <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
                     "Restore revision " {newest}
                 </button>

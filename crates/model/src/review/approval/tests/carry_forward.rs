@@ -4,7 +4,7 @@ use super::*;
 
 /// Returns the last `count` of revisions 1 to 4 as wording-only revisions sent by P9.
 fn editorial(count: i32) -> Vec<EditorialRevision> {
-    (5 - count..5).map(|number| EditorialRevision { number, by: submitted(9, Comment, 1).by }).collect()
+    (5 - count..5).map(|number| EditorialRevision { number, previous: number - 1, by: submitted(9, Comment, 1).by }).collect()
 }
 
 #[test]

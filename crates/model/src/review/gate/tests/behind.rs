@@ -38,7 +38,7 @@ fn neither_an_override_nor_a_carried_approval_passes_it() {
         let by_admin = Override { by: person(3), reason: "Urgent.".into(), at: OffsetDateTime::UNIX_EPOCH };
         let facts = GateFacts {
             overrides: vec![(Approved, by_admin)],
-            editorial: vec![EditorialRevision { number: 2, by: person(0) }],
+            editorial: vec![EditorialRevision { number: 2, previous: 1, by: person(0) }],
             verdicts: vec![submitted(1, Verdict::Approve, 1)],
             ..after_version(cover, "theirs")
         };
