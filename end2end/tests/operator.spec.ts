@@ -14,10 +14,16 @@ test('the operator tests a provider, and sees who is affected before turning pas
   await expect(acme).toContainText(`Acme answers as ${provider.issuer} and has 1 key.`)
   await audit(page)
 
+  const passwords = page.getByRole('region', { name: 'Passwords' })
+  await expect(passwords).toContainText('They must use their company sign-in')
+  await page.getByRole('button', { name: 'Allow passwords for linked accounts' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Allow passwords' }).click()
+  await expect(passwords).toContainText('Their passwords still sign in')
+
   await page.getByRole('button', { name: 'Turn off passwords' }).click()
   await expect(page.getByRole('dialog')).toContainText(ann)
   await page.getByRole('dialog').getByRole('button', { name: 'Turn off passwords' }).click()
-  await expect(page.getByRole('region', { name: 'Passwords' })).toContainText('Passwords are off.')
+  await expect(passwords).toContainText('Passwords are off.')
   const visitor = await team.visit()
   await visitor.page.goto('/sign-in')
   await expect(visitor.page.getByRole('link', { name: 'Continue with Acme' })).toBeVisible()

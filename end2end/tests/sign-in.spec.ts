@@ -100,6 +100,7 @@ test('changing the password ends every other session', async ({ team }) => {
   await expect(form.getByLabel('New password')).toHaveAttribute('aria-invalid', 'true')
   await changePassword(form, PASSWORD, 'password1234')
   await expect(form.getByText('This password is too easy to guess.')).toBeVisible()
+  await form.getByLabel('Also revoke all my API tokens').check()
   // The hint about the change overtakes the new cookie, and must cause no request with the old one.
   const meanwhile: string[] = []
   await ann.page.route('**/change_password', async (route) => {

@@ -141,7 +141,7 @@ operations! {
         connection: ConnectionId,
     } -> (), rpc: "/rpc/integrations/take_over", rest: {
         route: Post("/teams/{slug}/hooks/{connection}/take-over"), id: "take_over_hook", tag: "hooks",
-        summary: "Become responsible for a hook, and switch it on if it was off because its admin left.",
+        summary: "Become responsible for a hook, and switch it on if it was off because its admin left or its token was revoked.",
     };
 
     /// Switches an integration on or off. What waits for it is sent once it is on again. Switching on an orphaned one takes it over.

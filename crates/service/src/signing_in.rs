@@ -5,6 +5,7 @@ pub(crate) mod client;
 pub(crate) mod company_sign_in;
 pub(crate) mod disputes;
 pub(crate) mod identities;
+pub(crate) mod passkey_hosts;
 pub(crate) mod passkeys;
 pub(crate) mod password_reset;
 pub mod passwords;

@@ -75,7 +75,7 @@ pub async fn run(database: &DatabaseConfig, log: &LogConfig, findings: &Findings
     let mut reached = None;
     report(DATABASE.name, trial.run(&DATABASE, database::server(&database, &mut reached)).await)?;
     let fingerprint = reached.as_ref().map(|reached| reached.fingerprint.clone());
-    let providers = timeout(trial.limit, database::providers(reached.as_mut())).await.unwrap_or_default();
+    let sign_in = timeout(trial.limit, database::sign_in(reached.as_mut(), &serve.address)).await.unwrap_or_default();
     let keys = serve.integrations.secrets_key.clone().unwrap_or_default();
     let (schema, clock, pictures, bus, mail, address, secrets) = tokio::join!(
         trial.run(&SCHEMA, database::schema(fingerprint.is_some().then_some(&database))),
@@ -95,7 +95,7 @@ pub async fn run(database: &DatabaseConfig, log: &LogConfig, findings: &Findings
     {
         report(PICTURES.name, verdict)?;
     }
-    for verdict in providers {
+    for verdict in sign_in {
         report("sign-in", verdict)?;
     }
     Ok(passed)

@@ -12,7 +12,10 @@ use crate::config::{AddressConfig, DatabaseConfig};
 
 #[derive(Debug, Subcommand)]
 pub enum ProviderCommand {
-    /// Add a provider, or replace all settings of one, and print the redirect URI to register with it
+    /// Add or change a provider, and print the redirect URI to register with it
+    ///
+    /// Options that you omit keep their values. A new provider needs --issuer, --client-id, --secret-file, and one of --domains,
+    /// --invited-only and --everybody.
     Set(Box<SetArgs>),
     /// List the providers, each with its last problem
     List,
@@ -37,31 +40,34 @@ pub struct SetArgs {
     /// The provider's name in URLs, such as acme
     slug: String,
     /// The provider's name on the sign-in page. Default: the slug
-    #[arg(long, default_value = "", hide_default_value = true)]
-    name: String,
+    #[arg(long)]
+    name: Option<String>,
     /// The issuer URL as it appears in the provider's tokens, or the URL of the provider's OpenID configuration
     #[arg(long, value_name = "URL")]
-    issuer: String,
+    issuer: Option<String>,
     #[arg(long)]
-    client_id: String,
-    /// File containing the client secret, or `-` for standard input. Without it, the stored secret stays
+    client_id: Option<String>,
+    /// File containing the client secret, or `-` for standard input
     #[arg(long, value_name = "FILE")]
     secret_file: Option<PathBuf>,
-    /// Scopes to ask for besides openid. Some providers send groups only for the scope groups
-    #[arg(long, default_value = ProviderSettings::DEFAULT_SCOPES)]
-    scopes: String,
-    /// The claim that lists a person's groups
-    #[arg(long, default_value = ProviderSettings::DEFAULT_GROUPS_CLAIM)]
-    groups_claim: String,
-    /// E-mail domains whose users get an account, separated by commas. Default: all domains, unless anybody can register at the provider
-    #[arg(long, default_value = "", hide_default_value = true)]
-    domains: String,
-    /// Treat e-mail addresses in those domains as verified, whatever the provider says
+    /// Scopes to ask for besides openid. Some providers send groups only for the scope groups. Default: profile email
     #[arg(long)]
-    trusted: bool,
-    /// Create accounts only for people who have an invitation
+    scopes: Option<String>,
+    /// The claim that lists a person's groups. Default: groups
     #[arg(long)]
-    invited_only: bool,
+    groups_claim: Option<String>,
+    /// E-mail domains whose users get an account, separated by commas
+    #[arg(long)]
+    domains: Option<String>,
+    /// Treat e-mail addresses in those domains as verified, whatever the provider says. `--trusted=false` undoes it
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL")]
+    trusted: Option<bool>,
+    /// Create accounts only for people who have an invitation. `--invited-only=false` undoes it
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "BOOL")]
+    invited_only: Option<bool>,
+    /// Create an account for everybody who can sign in at the provider, in any domain
+    #[arg(long, conflicts_with_all = ["domains", "invited_only"])]
+    everybody: bool,
     #[command(flatten)]
     address: AddressConfig,
 }
@@ -71,7 +77,9 @@ pub async fn run(database: &DatabaseConfig, command: ProviderCommand) -> Result<
     match command {
         ProviderCommand::Set(arguments) => {
             let links = Links::new(arguments.address.public_url()?);
-            let settings = arguments.into_settings()?;
+            let mut stored = service.sign_in_status().await?.providers.into_iter().map(|provider| provider.settings);
+            let before = stored.find(|settings| settings.slug == arguments.slug.trim()).unwrap_or_else(ProviderSettings::initial);
+            let settings = arguments.applied_to(before)?;
             service.set_provider(&settings, Actor::default()).await?;
             warn_of_admission(&service, Some(settings.slug.trim())).await?;
             print(&format!("Saved {}. Register this redirect URI with it: {}", settings.slug, links.sign_in_return(&settings.slug)))
@@ -121,20 +129,22 @@ fn warn_of_lockout(slug: &str, people: &[String], yes: bool) -> Result<(), CliEr
 }
 
 impl SetArgs {
-    fn into_settings(self) -> Result<ProviderSettings, CliError> {
-        let Self { slug, name, issuer, client_id, secret_file, scopes, groups_claim, domains, trusted, invited_only, .. } = self;
-        let secret = secret_file.map(|file| read_text("secret", &file)).transpose()?.unwrap_or_default();
+    fn applied_to(self, mut before: ProviderSettings) -> Result<ProviderSettings, CliError> {
+        if self.everybody {
+            before = ProviderSettings { domains: String::new(), makes_accounts: true, everybody: true, ..before };
+        }
         Ok(ProviderSettings {
-            slug,
-            name,
-            issuer,
-            client_id,
-            secret,
-            scopes,
-            groups_claim,
-            domains,
-            trusted,
-            makes_accounts: !invited_only,
+            slug: self.slug,
+            name: self.name.unwrap_or(before.name),
+            issuer: self.issuer.unwrap_or(before.issuer),
+            client_id: self.client_id.unwrap_or(before.client_id),
+            secret: self.secret_file.map(|file| read_text("secret", &file)).transpose()?.unwrap_or_default(),
+            scopes: self.scopes.unwrap_or(before.scopes),
+            groups_claim: self.groups_claim.unwrap_or(before.groups_claim),
+            domains: self.domains.unwrap_or(before.domains),
+            trusted: self.trusted.unwrap_or(before.trusted),
+            makes_accounts: self.invited_only.map_or(before.makes_accounts, |invited_only| !invited_only),
+            everybody: before.everybody,
         })
     }
 }

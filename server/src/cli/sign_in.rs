@@ -1,6 +1,7 @@
 //! `quorum sign-in`: who may use a password, and whether a passkey must follow it.
 
 use clap::{Subcommand, ValueEnum};
+use model::sign_in::PasswordPolicy;
 use service::{Actor, Links};
 
 use super::io::print;
@@ -9,7 +10,7 @@ use crate::config::{AddressConfig, DatabaseConfig};
 
 #[derive(Debug, Subcommand)]
 pub enum SignInCommand {
-    /// Choose who may use a password. Operators always may, at /sign-in?password
+    /// Choose who may sign in with a password. Operators always may, at /sign-in?password
     Passwords { who: Who },
     /// Choose whether a passkey must follow every password. Company sign-ins and tokens are not affected
     SecondFactor {
@@ -27,7 +28,11 @@ pub enum Need {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Who {
+    /// Also people whose account is linked to a provider
     Everybody,
+    /// People whose account is linked to no provider. This is the default
+    Unlinked,
+    /// Nobody else. People's tokens then need a company sign-in every seven days
     Operators,
 }
 
@@ -52,11 +57,21 @@ async fn set_second_factor(database: &DatabaseConfig, need: Need, address: &Addr
 
 async fn allow_passwords(database: &DatabaseConfig, who: Who) -> Result<(), CliError> {
     let service = database::service(database, Links::default()).await?;
-    service.set_passwords_allowed(who == Who::Everybody, Actor::default()).await?;
-    if who == Who::Everybody {
-        return print("Everybody may use a password.");
+    let (policy, outcome) = match who {
+        Who::Everybody => (PasswordPolicy::Everybody, "Everybody may use a password."),
+        Who::Unlinked => (
+            PasswordPolicy::Unlinked,
+            "Only operators and people without a company sign-in may sign in with a password. Everybody else who did was signed out.",
+        ),
+        Who::Operators => {
+            (PasswordPolicy::Operators, "Only operators may use a password. Everybody else who signed in with a password was signed out.")
+        }
+    };
+    service.set_password_policy(policy, Actor::default()).await?;
+    print(outcome)?;
+    if who != Who::Operators {
+        return Ok(());
     }
-    print("Only operators may use a password. Everybody else who signed in with a password was signed out.")?;
     let status = service.sign_in_status().await?;
     status.unlinked.iter().try_for_each(|person| print(&format!("Has not used company sign-in yet: {person}")))?;
     status.tokens.iter().try_for_each(|token| print(&format!("Token paused until its owner uses company sign-in: {token}")))

@@ -73,7 +73,7 @@ async fn a_suspended_account_and_an_old_proof_count_as_signed_out(db: PgPool) {
 async fn without_passwords_a_persons_token_sleeps_and_a_machines_does_not(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (personal, machine) = (fixture.token(Actor::Admin, Scope::Write).await, fixture.token(Actor::Machine, Scope::Write).await);
-    fixture.person(Actor::Operator).rpc("operator/passwords", &[("allowed", "false")]).await.assert_ok();
+    fixture.person(Actor::Operator).rpc("operator/passwords", &[("who", "operators")]).await.assert_ok();
     let document = fixture.proposal.to_string();
     assert_eq!(open_by_token(&fixture, &document, &personal).await.until_closed().await, SIGNED_OUT);
     wait_ready(open_by_token(&fixture, &document, &machine).await).await;

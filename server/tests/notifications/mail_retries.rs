@@ -84,6 +84,7 @@ async fn a_reset_mail_is_tried_for_two_hours_with_a_new_link_each_time(db: PgPoo
         let form = form.each_ref().map(|(name, value)| (*name, value.as_str()));
         assert_eq!(office.server.browser().rpc("accounts/reset_password", &form).await.status, status);
     }
+    office.settle().await;
 
     office.mail.answer(TEXT, LATER);
     office.forget_password(&cy.email).await;

@@ -94,7 +94,7 @@ async fn every_act_is_refused_to_a_team_admin_and_recorded_for_the_operator(db: 
         ("teams/suspend", vec![account, ("suspended", "true")], Some("suspended olive ada")),
         ("operator/save_provider", [&provider[..], &[("provider[groups_claim]", "roles")]].concat(), Some("provider_saved olive -")),
         ("operator/second_factor", vec![("required", "false")], Some("second_factor_policy_changed olive -")),
-        ("operator/passwords", vec![("allowed", "true")], Some("password_policy_changed olive -")),
+        ("operator/passwords", vec![("who", "everybody")], Some("password_policy_changed olive -")),
         ("operator/remove_provider", vec![("slug", "acme")], Some("provider_removed olive -")),
     ] {
         let before = events(&olive).await.len();

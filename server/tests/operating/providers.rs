@@ -1,5 +1,6 @@
 //! Providers that would give strangers an account. Saving and listing a provider asks it nothing.
 
+use model::instance::ProviderSettings;
 use model::role::Role;
 use serde_json::Value;
 use sqlx::PgPool;
@@ -7,7 +8,7 @@ use tempfile::NamedTempFile;
 
 use crate::common::Server;
 use crate::common::port::free_port;
-use crate::operating::support::{Finished, quorum, run, url_of};
+use crate::operating::support::{Finished, quorum, run, succeed, url_of};
 
 const OWN: &str = "https://id.acme.example";
 const GITLAB: &str = "https://gitlab.com";
@@ -35,10 +36,52 @@ async fn a_provider_where_anybody_has_an_account_needs_domains_or_invitations(db
     }
     let trusted = set(&db, GITLAB, &["--domains", "acme.example", "--trusted"]).await;
     assert!(trusted.code == Some(2) && trusted.err.contains("cannot be trusted"), "{trusted:?}");
-    for flags in [&["--domains", "acme.example"][..], &["--invited-only"]] {
+    for flags in [&["--domains", "acme.example"][..], &["--invited-only", "--domains", ""]] {
         let saved = set(&db, GITLAB, flags).await;
         assert!(saved.code == Some(0) && saved.err.lines().all(|line| line.contains(" security: ")), "{saved:?}");
         assert_eq!(warnings(&db).await, ["", ""]);
+    }
+}
+
+#[testkit::test(slow)]
+async fn omitted_options_keep_their_values(db: PgPool) {
+    let server = Server::start(db.clone()).await;
+    let stored = async || server.service.sign_in_status().await.unwrap().providers.remove(0).settings;
+    let flags = ["--domains", "acme.example", "--trusted", "--invited-only", "--scopes", "email groups", "--groups-claim", "roles"];
+    assert_eq!(set(&db, OWN, &flags).await.code, Some(0));
+    let renamed = ProviderSettings { name: "Acme".into(), ..stored().await };
+    assert_eq!(set(&db, OWN, &["--name", "Acme"]).await.code, Some(0));
+    assert_eq!(stored().await, renamed);
+
+    succeed(&mut quorum(&url_of(&db), &["provider", "set", "acme", "--trusted=false", "--invited-only=false"])).await;
+    assert_eq!(stored().await, ProviderSettings { trusted: false, makes_accounts: true, ..renamed });
+}
+
+#[testkit::test(slow)]
+async fn sign_up_for_everybody_must_be_asked_for(db: PgPool) {
+    let server = Server::start(db.clone()).await;
+    let olive = server.create_account("olive").await;
+    server.make_operator(&olive).await;
+    for (flags, is_saved) in [
+        (&[][..], false),
+        (&["--invited-only"], true),
+        (&["--invited-only=false"], false),
+        (&["--invited-only=false", "--domains", "acme.example"], true),
+        (&["--domains", ""], false),
+        (&["--everybody"], true),
+        (&["--name", "Acme"], true),
+    ] {
+        let said = set(&db, OWN, flags).await;
+        assert_eq!((said.code == Some(0), said.err.contains("Choose who gets an account")), (is_saved, !is_saved), "{flags:?}: {said:?}");
+    }
+    assert!(server.service.sign_in_status().await.unwrap().providers[0].settings.everybody);
+
+    for (everybody, status) in [("false", 422), ("true", 200)] {
+        let form = [("slug", "lab"), ("issuer", OWN), ("client_id", "1"), ("secret", "2"), ("groups_claim", "g")];
+        let form = form.into_iter().chain([("makes_accounts", "true"), ("everybody", everybody)]);
+        let form: Vec<_> = form.map(|(name, value)| (format!("provider[{name}]"), value)).collect();
+        let form: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), *value)).collect();
+        assert_eq!(olive.rpc("operator/save_provider", &form).await.status, status);
     }
 }
 
@@ -53,7 +96,7 @@ async fn a_provider_with_neither_is_warned_of_everywhere(db: PgPool) {
             assert!(said.contains(words), "{words}: {said}");
         }
     };
-    let saved = set(&db, OWN, &[]).await;
+    let saved = set(&db, OWN, &["--everybody"]).await;
     assert!(saved.code == Some(0) && saved.err.contains("Everybody who can sign in at acme"), "{saved:?}");
     assert_warned("Everybody who can sign in at acme").await;
 

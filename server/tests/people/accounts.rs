@@ -171,6 +171,8 @@ async fn a_forgotten_password_is_reset_with_a_single_use_emailed_link(db: PgPool
     assert_eq!(ada.browser.signed_in_name().await, None);
     server.browser().sign_in("ada@example.org", "herons by the weir").await.assert_ok();
     assert_eq!(reset("another herd of words").await.status, 404);
+    let notice = server.mail.clone().expect("a sink").next().await;
+    assert!(notice.to == ada.email && notice.text.contains("has a new password"), "{notice:?}");
     assert!(server.mail.clone().expect("a sink").is_empty().await, "nobody else was written to");
 }
 

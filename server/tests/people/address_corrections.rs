@@ -14,7 +14,11 @@ async fn correct(operator: &Person, person: &Person, email: &str) -> TestRespons
 }
 
 async fn reset(server: &Server, link: &str) -> u16 {
-    server.browser().rpc("accounts/reset_password", &[("link", link), ("password", "herons by the weir")]).await.status
+    let status = server.browser().rpc("accounts/reset_password", &[("link", link), ("password", "herons by the weir")]).await.status;
+    if status == 200 {
+        assert!(server.mail.as_ref().unwrap().next().await.text.contains("has a new password"));
+    }
+    status
 }
 
 async fn mailed_link(server: &Server, email: &str) -> String {

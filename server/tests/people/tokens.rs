@@ -177,7 +177,7 @@ async fn a_sleeping_token_is_told_how_to_wake_it_and_a_revoked_one_is_not(db: Pg
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
     let token = server.create_token(&ada, team, Scope::Write).await;
-    olive.rpc("operator/passwords", &[("allowed", "false")]).await.assert_ok();
+    olive.rpc("operator/passwords", &[("who", "operators")]).await.assert_ok();
     for is_asleep in [true, false] {
         for (method, path) in [(Method::GET, "/api/v1/me"), (Method::POST, "/mcp"), (Method::GET, "/teams/payments/designs/1")] {
             let request = server.browser().request_without_origin(method, path).bearer_auth(&token).header("accept", "text/markdown");

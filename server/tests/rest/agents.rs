@@ -142,6 +142,20 @@ async fn a_team_can_require_approvals_from_a_browser(db: PgPool) {
 }
 
 #[testkit::test]
+async fn a_machines_approval_counts_only_once_an_admin_allows_it(db: PgPool) {
+    let world = World::new(db).await;
+    sqlx::query("update accounts set kind = 'machine' where name = 'bo'").execute(&world.server.db).await.unwrap();
+    let (_, id) = world.create_design(TEXT).await;
+    let revision = world.send(&id).await;
+    world.review(&id, revision, "approve").await.assert_ok();
+    assert_eq!(world.merge(&id, revision).await.problem_code(), "gate-not-met");
+    let admin = world.server.create_member(world.team, "root", Role::Admin).await;
+    admin.rpc("teams/change_policy", &[("team", "payments"), ("machine_approvals", "true")]).await.assert_ok();
+    assert_eq!(world.reader.get("/teams/payments/rules").await.json::<Value>()["machine_approvals"], true);
+    world.merge(&id, revision).await.assert_ok();
+}
+
+#[testkit::test]
 async fn an_admin_token_is_only_for_an_admin_and_ends_with_the_role(db: PgPool) {
     let world = World::new(db).await;
     assert!(world.server.service.issue_token(world.ada.person.account, world.team, "mine", Scope::Admin, None).await.is_err());

@@ -1,12 +1,13 @@
 //! A program manages a team's hooks.
 
+use model::ids::TeamId;
 use model::role::Role;
 use model::token::Scope;
 use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
-use crate::common::{Server, ServerOptions, TestResponse};
+use crate::common::{PASSWORD, Server, ServerOptions, TestResponse};
 use crate::integrations::fixture::{KEY, Receiver, integrations};
 use crate::rest::fixture::ApiClient;
 
@@ -83,4 +84,55 @@ async fn a_hook_has_a_name_and_outlasts_its_adder_once_another_admin_has_taken_i
     assert_eq!(shown().await, [json!(["Deploys", "ada", "bo", false, true]), json!(["Wiki", "ada", null, true, false])]);
     bo.post(&format!("{}/take-over", hooks[1]), json!({})).await.assert_ok();
     assert_eq!(shown().await[1], json!(["Wiki", "ada", "bo", false, true]));
+}
+
+#[testkit::test]
+async fn the_hook_of_a_revoked_token_pauses_until_an_admin_takes_it_over(db: PgPool) {
+    let options = ServerOptions { integrations: integrations(KEY), mail: true, ..ServerOptions::default() };
+    let server = Server::start_with(db, options).await;
+    let (team, receiver) = (server.create_team("payments").await, Receiver::start().await);
+    let ada = ApiClient::new(&server, team, "ada", Role::Admin, Scope::Admin).await;
+    let bo = ApiClient::new(&server, team, "bo", Role::Editor, Scope::Write).await;
+    let add = async || {
+        let added: Value = ada.post(HOOKS, json!({ "url": receiver.url, "types": ["design.created"] })).await.json();
+        added["hook"]["id"].as_str().expect("an id").to_owned()
+    };
+    let take_over =
+        async |id: &str| ada.person.rpc("integrations/take_over", &[("team", "payments"), ("connection", id)]).await.assert_ok();
+    let (paused, kept) = (add().await, add().await);
+    take_over(&kept).await;
+
+    let tokens: Value = ada.person.rpc("tokens/list", &[]).await.json();
+    ada.person.rpc("tokens/revoke", &[("token", tokens[0]["id"].as_str().expect("an id"))]).await.assert_ok();
+    bo.post("/teams/payments/designs", json!({ "markdown": "# Ledger\n" })).await.assert_ok();
+    server.service.send_due_deliveries().await.expect("deliveries");
+    assert_eq!(receiver.requests().len(), 1, "only the hook that was taken over in a browser");
+    server.service.run_due_jobs().await.expect("jobs");
+    let notice = server.mail.as_ref().expect("a mail server").next().await;
+    assert!(notice.to == ada.person.email && notice.text.contains("revoked"), "{notice:?}");
+
+    take_over(&paused).await;
+    server.service.send_due_deliveries().await.expect("deliveries");
+    assert_eq!(receiver.requests().len(), 2, "the event has waited");
+}
+
+#[testkit::test]
+async fn a_hook_follows_the_token_that_took_it_over_and_outlasts_its_expiry(db: PgPool) {
+    let (server, ada, receiver) = start(db).await;
+    let added: Value = ada.post(HOOKS, json!({ "url": receiver.url })).await.json();
+    let team = TeamId(sqlx::query_scalar("select id from teams").fetch_one(&server.db).await.expect("a team"));
+    let bo = ApiClient::new(&server, team, "bo", Role::Admin, Scope::Admin).await;
+    bo.post(&format!("{HOOKS}/{}/take-over", added["hook"]["id"].as_str().expect("an id")), json!({})).await.assert_ok();
+    let is_on = async || sqlx::query_scalar::<_, bool>("select off is null from connections").fetch_one(&server.db).await.expect("a hook");
+    let revoke_all = async |owner: &ApiClient| {
+        let form = [("current", PASSWORD), ("new", PASSWORD), ("revoke_tokens", "true")];
+        owner.person.rpc("accounts/change_password", &form).await.assert_ok();
+    };
+
+    revoke_all(&ada).await;
+    sqlx::query("update tokens set expires_at = now() - interval '1 hour'").execute(&server.db).await.expect("an expiry");
+    server.service.clean_up().await;
+    assert!(bo.get(HOOKS).await.status == 401 && is_on().await);
+    revoke_all(&bo).await;
+    assert!(!is_on().await);
 }

@@ -115,6 +115,11 @@ async fn a_restricted_design_keeps_only_its_named_links(db: PgPool) {
     assert_eq!([anyone.reads().await, rita.reads().await], [false, true]);
     assert_eq!(review.try_share(&review.ada, 1, "read", ("", "")).await.status, 422);
     assert_eq!(review.try_share(&review.di, 1, "comment", RITA).await.status, 404, "an admin who is no reader");
+
+    review.ada.rpc("readers/restrict", &[("team", "payments"), ("number", "1"), ("restricted", "false")]).await.assert_ok();
+    assert_eq!([anyone.reads().await, rita.reads().await], [false, true], "the public link stays dead");
+    assert!(review.shares().await.links.iter().any(|link| link.status.ends_with("revoked by ada")));
+    assert!(review.share("read", ("", "")).await.reads().await);
 }
 
 #[testkit::test]

@@ -97,7 +97,7 @@ async fn an_existing_account_is_linked_by_its_password_and_never_by_its_address_
     assert_eq!((company.server.count_rows("identities").await, browser.signed_in_name().await), (0, None));
 
     browser.rpc("sign_in/link_by_password", &[("password", PASSWORD)]).await.assert_ok();
-    assert!(browser.signed_in_name().await.is_some() && ada.browser.signed_in_name().await.is_some());
+    assert!(browser.signed_in_name().await.is_some() && ada.browser.signed_in_name().await.is_none());
     assert_eq!(company.enter("ada", json!({})).await.1.account, ada.account);
 }
 

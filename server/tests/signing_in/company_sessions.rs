@@ -19,7 +19,7 @@ async fn renews_with(browser: &Browser) -> Option<String> {
 }
 
 async fn allow_passwords(company: &Company, allowed: bool) {
-    company.olive.rpc("operator/passwords", &[("allowed", &allowed.to_string())]).await.assert_ok();
+    company.olive.rpc("operator/passwords", &[("who", if allowed { "everybody" } else { "operators" })]).await.assert_ok();
 }
 
 #[testkit::test]

@@ -12,7 +12,8 @@ use time::Duration;
 use tokio_tungstenite::connect_async;
 use tokio_tungstenite::tungstenite::Message;
 
-use crate::common::{PASSWORD, Server, TestResponse, picture};
+use crate::common::{PASSWORD, Server, ServerOptions, TestResponse, picture};
+use crate::signing_in::provider::token_status;
 
 async fn post(server: &Server, token: &str, path: &str, body: Value) -> TestResponse {
     TestResponse::send(server.browser().request_without_origin(Method::POST, &format!("/api/v1{path}")).bearer_auth(token).json(&body))
@@ -90,6 +91,20 @@ async fn changing_the_password_renews_the_session_identifier(db: PgPool) {
         last = socket.next().await;
     }
     assert!(matches!(&last, Some(Ok(Message::Close(Some(frame)))) if u16::from(frame.code) == 1011), "{last:?}");
+}
+
+#[testkit::test]
+async fn changing_the_password_tells_the_owner_and_revokes_the_tokens_if_asked_to(db: PgPool) {
+    let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
+    let team = server.create_team("payments").await;
+    let ada = server.create_member(team, "ada", Role::Editor).await;
+    let token = server.create_token(&ada, team, Scope::Read).await;
+    for (revoke, status) in [("false", 200), ("true", 401)] {
+        ada.rpc("accounts/change_password", &[("current", PASSWORD), ("new", PASSWORD), ("revoke_tokens", revoke)]).await.assert_ok();
+        assert_eq!(token_status(&server, &token).await, status);
+        let notice = server.mail.as_ref().unwrap().next().await;
+        assert!(notice.to == ada.email && notice.text.contains("has a new password"), "{notice:?}");
+    }
 }
 
 #[testkit::test]

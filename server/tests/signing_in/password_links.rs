@@ -72,6 +72,7 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
     assert!(mail.next().await.text.contains("The operator of this Quorum"));
     assert!(!approved_gate().await.contains(mark), "the link is not used yet");
     reset(&server, &link).await.assert_ok();
+    assert!(mail.next().await.text.contains("has a new password"));
     assert!(approved_gate().await.contains(mark));
 
     server.browser().rpc("accounts/forget_password", &[("email", &bo.email)]).await.assert_ok();

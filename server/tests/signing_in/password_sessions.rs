@@ -23,9 +23,9 @@ async fn switching_passwords_off_ends_their_sessions_and_sockets_for_good(db: Pg
         if by_command {
             quorum(server, "sign-in passwords operators").await.unwrap();
         } else {
-            olive.rpc("operator/passwords", &[("allowed", "false")]).await.assert_ok();
+            olive.rpc("operator/passwords", &[("who", "operators")]).await.assert_ok();
         }
-        olive.rpc("operator/passwords", &[("allowed", "true")]).await.assert_ok();
+        olive.rpc("operator/passwords", &[("who", "everybody")]).await.assert_ok();
         assert_eq!((by_password.signed_in_name().await, by_provider.signed_in_name().await.as_deref()), (None, Some("ada")));
         let mut last = socket.next().await;
         while matches!(last, Some(Ok(Message::Text(_)))) {
@@ -40,7 +40,7 @@ async fn an_operators_password_session_ends_with_the_role(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let otto = server.create_account("otto").await;
     server.make_operator(&otto).await;
-    olive.rpc("operator/passwords", &[("allowed", "false")]).await.assert_ok();
+    olive.rpc("operator/passwords", &[("who", "operators")]).await.assert_ok();
     assert!(otto.browser.signed_in_name().await.is_some());
     olive.rpc("operator/set_operator", &[("account", &otto.account.to_string()), ("operator", "false")]).await.assert_ok();
     assert_eq!(otto.browser.signed_in_name().await, None);
@@ -51,7 +51,7 @@ async fn a_sign_in_that_was_checked_just_before_the_switch_stores_no_session(db:
     let Company { server, olive, .. } = Company::start(db).await;
     let (ada, now) = (server.create_account("ada").await, server.service.clock().now());
     let mut session = db::sessions::list_by_account(&server.db, ada.account, now).await.unwrap().remove(0);
-    olive.rpc("operator/passwords", &[("allowed", "false")]).await.assert_ok();
+    olive.rpc("operator/passwords", &[("who", "operators")]).await.assert_ok();
     session.id = b"late".into();
     db::sessions::upsert(&server.db, &session, None).await.unwrap();
     assert_eq!(db::sessions::find(&server.db, b"late", now).await.unwrap(), None);

@@ -37,8 +37,8 @@ async fn a_provider_is_set_listed_tested_and_removed(db: PgPool) {
     server.create_account("olive").await;
     let acme = Provider::start("acme", server.service.clock().clone()).await;
     let set = format!("provider set acme --issuer {} --client-id {CLIENT_ID}", acme.issuer);
-    assert_refused(quorum(&server, &set).await, "Enter the client secret");
-    let saved = quorum(&server, &format!("{set} --secret-file -")).await.unwrap();
+    assert_refused(quorum(&server, &format!("{set} --everybody")).await, "Enter the client secret");
+    let saved = quorum(&server, &format!("{set} --everybody --secret-file -")).await.unwrap();
     assert!(saved.ends_with(&format!("{}/sign-in/back/acme", server.url)), "{saved}");
     quorum(&server, &format!("{set} --name Acme")).await.unwrap();
     assert_eq!(quorum(&server, "provider list").await, Ok(format!("acme\tAcme\t{}", acme.issuer)));

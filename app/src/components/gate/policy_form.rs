@@ -39,6 +39,7 @@ pub fn PolicyForm<F: Operation>(
                 <fieldset class="field">
                     <legend>"An approval can come from"</legend>
                     {[false, true].map(|browser| source_option(browser, browser == policy.needs_browser())).into_iter().collect_view()}
+                    {checkbox("policy[machine_approvals]", policy.machine_approvals, "A machine account’s approval counts too")}
                 </fieldset>
                 <fieldset class="field">
                     <legend>"A merge also needs"</legend>

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::Element;
+use model::approval::IneligibleReason;
 use model::ids::AccountId;
 use model::review::{Review, ReviewStatus, Verdict};
 use model::role::Role;
@@ -76,6 +77,7 @@ fn status_note(review: &Review) -> Option<String> {
         ReviewStatus::Withdrawn => Some("Withdrawn.".into()),
         ReviewStatus::Dismissed { by, reason } => Some(format!("Dismissed by {}: {reason}", by.name)),
         ReviewStatus::Lapsed => Some("No longer counts: the reviewer left the team.".into()),
+        ReviewStatus::Barred(IneligibleReason::Machine) => Some("Does not count: the reviewer is a machine account.".into()),
         ReviewStatus::Barred(why) => Some(format!("Does not count: {} is {} now.", review.by.name, why.phrase())),
     }
 }

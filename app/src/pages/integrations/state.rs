@@ -46,7 +46,7 @@ pub(super) fn badge(connection: &Connection) -> AnyView {
 /// Says nothing of a missing key, which the page explains once for all rows.
 pub(super) fn trouble(connection: &Connection) -> Option<AnyView> {
     let Connection { off, problem, orphaned, lacks_key, .. } = connection;
-    let left = "The admin responsible for it has left, is suspended or is no longer an admin.";
+    let left = "The admin responsible for it has left, is suspended or is no longer an admin, or the API token that set it up was revoked.";
     let state = match (orphaned, off) {
         (true, Some(_)) => Some(format!("{left} Nothing is sent until you take it over.")),
         (true, None) => Some(format!("{left} It still sets statuses with their token.")),

@@ -15,6 +15,8 @@ use crate::{backend, editor};
 pub const NEEDS_HOST_NAME: &str =
     "Passkeys need a host name, and you have opened Quorum by an IP address. On your own machine, use localhost.";
 
+const NEEDS_PASSKEY: &str = "This account needs its passkey. If you have lost it, ask the operator of this Quorum.";
+
 /// Returns whether the page's host is an IP address, for which browsers refuse passkeys. Browser only.
 pub fn is_on_ip_address() -> bool {
     window().location().hostname().is_ok_and(|host| host.starts_with('[') || host.bytes().all(|byte| byte == b'.' || byte.is_ascii_digit()))
@@ -83,7 +85,7 @@ pub fn PasskeyPrompt(
             Progress::Waiting => return Some(view! { <p role="status">"Follow your browser’s steps for the passkey."</p> }.into_any()),
             Progress::Unanswered if is_on_ip_address() => NEEDS_HOST_NAME.into(),
             Progress::Unanswered if adds => "No passkey was added. You may have cancelled, or this device has one already.".into(),
-            Progress::Unanswered => "This account needs its passkey. If you have lost it, ask the operator of this Quorum.".into(),
+            Progress::Unanswered => request.get_untracked().and_then(|request| request.obstacle).unwrap_or_else(|| NEEDS_PASSKEY.into()),
             Progress::Refused(problem) => problem,
         };
         let failure = view! {
@@ -94,7 +96,7 @@ pub fn PasskeyPrompt(
     }
 }
 
-async fn answer(PasskeyRequest { ticket, options }: PasskeyRequest, adds: bool) -> Progress {
+async fn answer(PasskeyRequest { ticket, options, .. }: PasskeyRequest, adds: bool) -> Progress {
     let Some(answer) = editor::ask_for_passkey(&options, adds).await else { return Progress::Unanswered };
     let accepted =
         if adds { backend::call(AddPasskey { ticket, answer }).await } else { backend::call(FinishSignIn { ticket, answer }).await };

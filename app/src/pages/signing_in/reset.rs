@@ -20,7 +20,7 @@ pub fn ResetPasswordRoute() -> impl IntoView {
     let problem = field_errors(move || action.value().get(), &["password"]);
     view! {
         <AuthLayout title="New password">
-            <p class="muted">"Choose a new password. You will be signed out everywhere and can then sign in with it."</p>
+            <p class="muted">"Choose a new password. You will be signed out in all browsers and can then sign in with it."</p>
             <CallForm to=action>
                 <div class="stack">
                     <input type="hidden" name="link" value=move || token.get()/>

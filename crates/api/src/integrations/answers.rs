@@ -24,7 +24,8 @@ pub struct Hook {
     /// The name of the admin who has taken it over.
     taken_over_by: Option<String>,
     taken_over_by_id: Option<Uuid>,
-    /// Whether the admin responsible for it has left, is suspended or is no longer an admin. Only a code host stays on then.
+    /// Whether the admin responsible for it has left, is suspended or is no longer an admin, or the token that set it up was revoked.
+    /// Only a code host stays on then.
     orphaned: bool,
     /// The part of its address that is no secret.
     label: String,

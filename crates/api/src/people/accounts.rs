@@ -52,7 +52,8 @@ operations! {
     ResetPassword { link: String, password: String, #[serde(default)] revoke_tokens: bool } -> (), rpc: "/rpc/accounts/reset_password";
 
     /// Changes the caller's password and ends their other sessions.
-    ChangePassword { current: String, new: String } -> (), rpc: "/rpc/accounts/change_password", typescript: true;
+    ChangePassword { current: String, new: String, #[serde(default)] revoke_tokens: bool } -> (),
+        rpc: "/rpc/accounts/change_password", typescript: true;
 
     /// Changes the caller's name.
     RenameAccount { name: String } -> (), rpc: "/rpc/accounts/rename";

@@ -45,6 +45,7 @@ operations! {
         architecture: Option<bool>,
         comment_days: Option<u8>,
         browser_approvals: Option<bool>,
+        machine_approvals: Option<bool>,
     } -> (), rpc: "/rpc/teams/change_policy";
 
     /// Lists a team's members by name, 100 per page.

@@ -1,7 +1,7 @@
 //! A team's connections.
 
 use model::account::Person;
-use model::ids::{AccountId, ConnectionId, TeamId};
+use model::ids::{AccountId, ConnectionId, TeamId, TokenId};
 use model::integration::ConnectionKind;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
@@ -36,7 +36,7 @@ pub struct ConnectionRow {
     pub name: Option<String>,
     pub added_by: Option<Person>,
     pub taken_over_by: Option<Person>,
-    /// Since when its keeper is no admin of the team.
+    /// Since when its keeper is no admin of the team, or the keeper's token is revoked.
     pub orphaned_at: Option<OffsetDateTime>,
     pub last_event_at: Option<OffsetDateTime>,
     pub last_pull_request_at: Option<OffsetDateTime>,
@@ -55,6 +55,8 @@ pub struct NewConnection<'a> {
     pub kind: ConnectionKind,
     pub name: Option<&'a str>,
     pub added_by: AccountId,
+    /// The API token that adds it.
+    pub token: Option<TokenId>,
     pub label: &'a str,
     pub secrets: &'a [u8],
     pub types: Option<&'a [String]>,
@@ -65,8 +67,8 @@ pub struct NewConnection<'a> {
 pub async fn insert(db: &mut Writer, new: NewConnection<'_>) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
-        insert into connections (id, team, kind, label, secrets, types, requires_design, name, added_by, created_at)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now())
+        insert into connections (id, team, kind, label, secrets, types, requires_design, name, added_by, token, created_at)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, now())
         ",
         new.id.0,
         new.team.0,
@@ -77,6 +79,7 @@ pub async fn insert(db: &mut Writer, new: NewConnection<'_>) -> sqlx::Result<()>
         new.requires_design,
         new.name,
         new.added_by.0,
+        new.token.map(|token| token.0),
     );
     query.execute(&mut **db).await.map(drop)
 }
@@ -142,10 +145,14 @@ pub async fn note_event(db: impl PgExecutor<'_>, id: ConnectionId, is_about_pull
     query.execute(db).await.map(drop)
 }
 
-/// Makes an admin answer for a connection.
-pub async fn update_keeper(db: &mut Writer, id: ConnectionId, admin: AccountId) -> sqlx::Result<()> {
-    let query =
-        sqlx::query!("update connections set taken_over_by = nullif($2, added_by), orphaned_at = null where id = $1", id.0, admin.0);
+/// Makes an admin answer for a connection. If they act with a token, that lasts until the token is revoked.
+pub async fn update_keeper(db: &mut Writer, id: ConnectionId, admin: AccountId, token: Option<TokenId>) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "update connections set taken_over_by = nullif($2, added_by), token = $3, orphaned_at = null where id = $1",
+        id.0,
+        admin.0,
+        token.map(|token| token.0),
+    );
     query.execute(&mut **db).await.map(drop)
 }
 

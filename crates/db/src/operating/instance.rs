@@ -1,13 +1,25 @@
 //! The settings and the state of the whole instance.
 
+use model::ids::AccountId;
+use model::sign_in::PasswordPolicy;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
 use crate::Writer;
+use crate::decode::parse_enum;
 
-/// Returns whether everybody may use a password, and not only operators.
+pub async fn find_password_policy(db: impl PgExecutor<'_>) -> sqlx::Result<PasswordPolicy> {
+    parse_enum(&sqlx::query_scalar!("select passwords from instance").fetch_one(db).await?)
+}
+
+/// Returns whether others than operators may have a password.
 pub async fn allows_passwords(db: impl PgExecutor<'_>) -> sqlx::Result<bool> {
-    sqlx::query_scalar!(r#"select passwords = 'everybody' as "allowed!" from instance"#).fetch_one(db).await
+    Ok(find_password_policy(db).await? != PasswordPolicy::Operators)
+}
+
+/// Returns whether the policy lets an account sign in with a password.
+pub async fn password_signs_in(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Result<bool> {
+    sqlx::query_scalar!(r#"select password_signs_in(accounts) as "signs_in!" from accounts where id = $1"#, account.0).fetch_one(db).await
 }
 
 /// Keeps other changes of providers and passwords waiting, so that one way to sign in always remains.
@@ -16,8 +28,8 @@ pub async fn lock(db: impl PgExecutor<'_>) -> sqlx::Result<()> {
     Ok(())
 }
 
-pub async fn update_passwords(db: &mut Writer, enabled: bool) -> sqlx::Result<()> {
-    sqlx::query!("update instance set passwords = case when $1 then 'everybody' else 'operators' end", enabled).execute(&mut **db).await?;
+pub async fn update_passwords(db: &mut Writer, policy: PasswordPolicy) -> sqlx::Result<()> {
+    sqlx::query!("update instance set passwords = $1", policy.as_str()).execute(&mut **db).await?;
     Ok(())
 }
 

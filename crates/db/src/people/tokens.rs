@@ -98,6 +98,12 @@ pub async fn is_valid(db: impl PgExecutor<'_>, token: TokenId, now: OffsetDateTi
     query.fetch_one(db).await
 }
 
+/// Makes the revocation of a token wait for this transaction. Returns false if it is revoked already.
+pub async fn hold(db: &mut Writer, token: TokenId) -> sqlx::Result<bool> {
+    let query = sqlx::query!("select id from tokens where id = $1 and revoked_at is null for share", token.0);
+    Ok(query.fetch_optional(&mut **db).await?.is_some())
+}
+
 /// Makes the rows that this transaction writes name the token, in their column `via`.
 pub async fn sign_rows(db: &mut Writer, token: TokenId) -> sqlx::Result<()> {
     sqlx::query!("select set_config('quorum.via', name, true) from tokens where id = $1", token.0).fetch_optional(&mut **db).await?;

@@ -54,6 +54,7 @@ pub async fn insert(db: &mut Writer, new: NewReview<'_>) -> sqlx::Result<()> {
     Ok(())
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct ReviewRow {
     pub id: ReviewId,
     /// The verdict with its reviewer, revision and outcome.
@@ -69,6 +70,7 @@ pub struct ReviewRow {
     /// The name of the token that it came by, or of whoever continued as the reviewer.
     pub via: Option<String>,
     pub is_by_token: bool,
+    pub is_by_machine: bool,
     /// Who dismissed it and why.
     pub dismissed: Option<(Person, String)>,
 }
@@ -85,6 +87,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
         select wanted.id as "proposal!", found.* from unnest((select $1::uuid[])) as wanted (id), lateral (
             select reviews.id, reviews.revision, reviews.verdict, reviews.summary, reviews.carried_from, reviews.at, reviews.via, reviews.after_operator_reset,
                 reviews.via is not null and sample_team_of(reviews.account) is null as "is_by_token!",
+                case when givers.kind = 'machine' then is_machine(givers.id) else false end as "is_by_machine!",
                 reviews.after_operator_link, reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
                 reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
                 givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
@@ -127,6 +130,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
             at: row.at,
             via: row.via,
             is_by_token: row.is_by_token,
+            is_by_machine: row.is_by_machine,
             after_operator_reset: row.after_operator_reset,
             after_operator_link: row.after_operator_link,
             dismissed,

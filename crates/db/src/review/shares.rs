@@ -135,6 +135,20 @@ pub async fn find(db: impl PgExecutor<'_>, id: ShareId, now: OffsetDateTime) -> 
     Ok(list(db, ShareFilter { id: Some(id), ..ShareFilter::default() }, now).await?.pop())
 }
 
+/// Lists a design's links that anybody can use, unless they are revoked or expired.
+pub async fn list_public(db: impl PgExecutor<'_>, design: DesignId, now: OffsetDateTime) -> sqlx::Result<Vec<ShareId>> {
+    let query = sqlx::query_scalar!(
+        "
+        select shares.id from shares join proposals on proposals.id = shares.proposal
+        where design = $1 and shares.kind = 'read' and revoked_at is null and expires_at > $2
+        order by shares.id
+        ",
+        design.0,
+        now,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(ShareId).collect())
+}
+
 /// What a new link to a proposal depends on.
 pub struct ShareTarget {
     /// The merged revision, or else the newest.

@@ -46,7 +46,7 @@ pub async fn upsert(db: impl PgExecutor<'_>, session: &StoredSession, proof: Opt
         insert into sessions (id, account, user_agent, address, created_at, seen_at, expires_at, provider, proof_ends_at)
         select $1, $2, $3, $4, $5, $6, $7, $8::uuid, $9
         where $8 is not null
-            or exists (select from instance, accounts where accounts.id = $2 and (passwords = 'everybody' or operator) for share of instance)
+            or exists (select from instance, accounts where accounts.id = $2 and password_signs_in(accounts) for share of instance)
         on conflict (id) do update
         set account = excluded.account, user_agent = excluded.user_agent, address = excluded.address, seen_at = excluded.seen_at
         "#,
@@ -219,14 +219,16 @@ pub async fn delete_others(db: &mut Writer, account: AccountId, keep: &[u8]) -> 
     Ok(())
 }
 
-/// Deletes the sessions that began with a password which may no longer be used, and returns their accounts.
-pub async fn delete_by_password_policy(db: &mut Writer) -> sqlx::Result<Vec<AccountId>> {
+/// Deletes the sessions that began with a password which no longer signs in, of one account or of all, and returns their accounts.
+pub async fn delete_by_password_policy(db: &mut Writer, account: Option<AccountId>) -> sqlx::Result<Vec<AccountId>> {
     let accounts = sqlx::query_scalar!(
         "
-        delete from sessions using accounts, instance
-        where accounts.id = sessions.account and sessions.provider is null and not accounts.operator and instance.passwords = 'operators'
+        delete from sessions using accounts
+        where accounts.id = sessions.account and ($1::uuid is null or accounts.id = $1)
+            and sessions.provider is null and not password_signs_in(accounts)
         returning sessions.account
         ",
+        account.map(|account| account.0),
     )
     .fetch_all(&mut **db)
     .await?;
@@ -302,6 +304,13 @@ pub async fn update_proof(db: &mut Writer, id: &[u8], who: (AccountId, ProviderI
     .execute(&mut **db)
     .await?;
     Ok(done.rows_affected() == 1)
+}
+
+/// Turns a session that began with a password into a session of a provider, whose proof counts until `end`.
+pub async fn update_provider(db: &mut Writer, id: &[u8], provider: ProviderId, end: OffsetDateTime) -> sqlx::Result<()> {
+    let query =
+        sqlx::query!("update sessions set provider = $2, proof_ends_at = $3 where id = $1 and provider is null", id, provider.0, end);
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Extends a lapsed proof without the provider, unless that was done since its last proof. Returns the account if it did.

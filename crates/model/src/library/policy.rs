@@ -27,6 +27,9 @@ pub struct Policy {
     /// Whether an approval counts only from a browser, and not from a token. Saving `None` keeps the stored value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub browser_approvals: Option<bool>,
+    /// Whether a machine account's approval counts.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub machine_approvals: bool,
 }
 
 /// The policy that applies to a design, and where it comes from.
@@ -82,6 +85,7 @@ impl Default for Policy {
             architecture: true,
             comment_days: None,
             browser_approvals: None,
+            machine_approvals: false,
         }
     }
 }
@@ -131,6 +135,7 @@ impl Policy {
             architecture: self.architecture || other.architecture,
             comment_days: self.comment_days.max(other.comment_days),
             browser_approvals: self.browser_approvals.max(other.browser_approvals),
+            machine_approvals: self.machine_approvals && other.machine_approvals,
         }
     }
 
@@ -151,7 +156,8 @@ impl Policy {
         let architecture = if self.architecture { "; architecture errors must be fixed or accepted" } else { "" };
         let wait = self.comment_time().map(|days| format!("; {} for comments must pass after the last approval", say_days(days)));
         let browser = if self.needs_browser() { "; approvals must come from a browser" } else { "" };
-        format!("{approvals} {of}; {stops}{owners}{architecture}{browser}{}", wait.unwrap_or_default())
+        let machines = if self.machine_approvals { "; approvals by machine accounts count" } else { "" };
+        format!("{approvals} {of}; {stops}{owners}{architecture}{browser}{machines}{}", wait.unwrap_or_default())
     }
 }
 
@@ -178,6 +184,7 @@ mod tests {
             architecture: false,
             comment_days: Some(0),
             browser_approvals: Some(false),
+            machine_approvals: false,
         };
         assert_eq!(
             loose.describe(),

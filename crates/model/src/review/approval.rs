@@ -62,6 +62,8 @@ pub enum IneligibleReason {
     NoReader,
     /// They approved with a token, and the rules have come to need a browser.
     Token,
+    /// They are a machine account, and the rules count only people.
+    Machine,
 }
 
 impl IneligibleReason {
@@ -72,6 +74,7 @@ impl IneligibleReason {
             Self::Suspended => "suspended",
             Self::NoReader => "unable to read this design",
             Self::Token => "required to approve in a browser",
+            Self::Machine => "a machine account",
         }
     }
 }

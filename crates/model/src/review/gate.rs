@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::approval::{
-    AcceptedSnapshot, Coverage, CoverageInput, EditorialRevision, RevisionSnapshot, SubmittedVerdict, VerdictOutcome, carry_forward_source,
-    compute_coverage, is_replaced, shows_every_change,
+    AcceptedSnapshot, Coverage, CoverageInput, EditorialRevision, IneligibleReason, RevisionSnapshot, SubmittedVerdict, VerdictOutcome,
+    carry_forward_source, compute_coverage, is_replaced, shows_every_change,
 };
 use super::practice::QuestionStatus;
 use crate::account::Person;
@@ -286,7 +286,11 @@ impl GateFacts {
             if let VerdictOutcome::Ineligible(why) = submitted.outcome
                 && !is_replaced(&self.verdicts, index)
             {
-                sentences.push(format!(" {} is now {}, so their approval does not count.", submitted.by.name, why.phrase()));
+                let name = &submitted.by.name;
+                sentences.push(match why {
+                    IneligibleReason::Machine => format!(" {name} is a machine account, and the merge rules do not count its approval."),
+                    _ => format!(" {name} is now {}, so their approval does not count.", why.phrase()),
+                });
             }
         }
         sentences.concat()

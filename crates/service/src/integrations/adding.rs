@@ -3,7 +3,6 @@
 use api::integrations::AddConnection;
 use async_trait::async_trait;
 use db::connections::NewConnection;
-use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::ConnectionId;
 use model::input::authorization::check_authorization;
@@ -44,12 +43,13 @@ impl Handle<AddConnection> for Service {
         }
         let id = ConnectionId(fresh_id());
         let sealed = self.seal(id, &secrets)?;
-        let mut change = self.change_team(grant, TeamLock::Members).await?;
+        let mut change = self.change_integrations(grant).await?;
         if db::connections::list(&mut *change.tx, Some(grant.team), None).await?.len() >= MAX_CONNECTIONS {
             return Err(Error::conflict("too-many-connections", "This team has reached the limit of 20 integrations. Remove one first."));
         }
         let (team, added_by, types) = (grant.team, grant.account, types.as_deref());
-        let new = NewConnection { id, team, kind, name, added_by, label: &label, secrets: &sealed, types, requires_design };
+        let new =
+            NewConnection { id, team, kind, name, added_by, token: grant.token, label: &label, secrets: &sealed, types, requires_design };
         db::connections::insert(&mut change.tx, new).await?;
         let row = find(&mut change, id).await?;
         commit(change, &row, (Action::ConnectionAdded, "added")).await?;

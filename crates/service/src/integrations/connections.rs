@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use db::connections::ConnectionRow;
 use db::locks::TeamLock;
 use model::account::Caller;
+use model::error::AppError;
 use model::ids::ConnectionId;
 use model::integration::{Connection, Connections, NewSecret, Purpose};
 use model::role::Permission;
@@ -112,8 +113,19 @@ impl Service {
         db::connections::list(&self.db, Some(team), Some(id)).await?.pop().ok_or_else(|| Error::not_found("integration"))
     }
 
+    /// Revoking the caller's token waits for this change, so that it also pauses what the change sets up.
+    pub(super) async fn change_integrations(&self, grant: Grant) -> Result<Change> {
+        let mut change = self.change_team(grant, TeamLock::Members).await?;
+        if let Some(token) = grant.token
+            && !db::tokens::hold(&mut change.tx, token).await?
+        {
+            return Err(AppError::SignedOut.into());
+        }
+        Ok(change)
+    }
+
     pub(super) async fn change_connection(&self, caller: &Caller, team: &str, id: ConnectionId) -> Result<(Change, ConnectionRow)> {
-        let mut change = self.change_team(self.authorize_integrations(caller, team).await?, TeamLock::Members).await?;
+        let mut change = self.change_integrations(self.authorize_integrations(caller, team).await?).await?;
         let row = find(&mut change, id).await?;
         Ok((change, row))
     }

@@ -1,4 +1,4 @@
-//! A connection whose admin has left waits until another admin takes it over. Triggers in the database notice the leaving.
+//! A connection whose admin has left, or whose API token was revoked, waits until an admin takes it over. Triggers notice both.
 
 use api::integrations::TakeOverConnection;
 use async_trait::async_trait;
@@ -23,7 +23,7 @@ impl Handle<TakeOverConnection> for Service {
 
 /// Makes the caller answer for a connection, and switches it on if it has only waited for that.
 pub(super) async fn take_over(change: &mut Change, row: &ConnectionRow) -> Result<()> {
-    db::connections::update_keeper(&mut change.tx, row.id, change.by.account).await?;
+    db::connections::update_keeper(&mut change.tx, row.id, change.by.account, change.by.token).await?;
     if row.orphaned_at.is_some() && row.is_broken && db::connections::update_off(&mut change.tx, row.id, None, false).await? {
         catch_up(change, row).await?;
     }
@@ -31,7 +31,7 @@ pub(super) async fn take_over(change: &mut Change, row: &ConnectionRow) -> Resul
 }
 
 impl Service {
-    /// Tells a team's admins of the connections that a leaver answered for. The e-mail names nobody, because it outlasts an erasure.
+    /// Tells a team's admins of the connections that a person no longer answers for. The e-mail names nobody, because it outlasts an erasure.
     pub(crate) async fn announce_orphans(&self, team: TeamId, leaver: AccountId) -> Result<()> {
         let mut rows = db::connections::list(&self.db, Some(team), None).await?;
         rows.retain(|row| row.orphaned_at.is_some() && row.keeper() == Some(leaver));
@@ -39,11 +39,12 @@ impl Service {
         let (mut change, mut lines) = (self.change_without_role().await?, Vec::new());
         for row in &rows {
             let name = format!("{} to {}", row.kind.title(), row.label);
-            change.log(Action::ConnectionChanged, None, &format!("{name} in {slug} has lost its admin"));
+            change.log(Action::ConnectionChanged, None, &format!("{name} in {slug} waits for an admin to take it over"));
             lines.push(format!("{name}: {}", describe_wait(row)));
         }
         let text = format!(
-            "The admin responsible for these integrations of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
+            "The admin responsible for these integrations of the team {slug} has left, is suspended or is no longer an admin, \
+             or the API token that set them up was revoked.\n\n{}\n\n\
              Check where each integration sends its data, then take it over or remove it at",
             lines.join("\n\n"),
         );

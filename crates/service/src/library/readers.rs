@@ -15,6 +15,7 @@ use super::history::Event;
 use crate::access::require_session;
 use crate::change::Change;
 use crate::operating::security_events::Action;
+use crate::review::shares;
 use crate::{Error, Handle, Result, Service};
 
 mod requests;
@@ -138,6 +139,9 @@ async fn set_readers(mut change: Change, design: DesignId, readers: Option<Vec<A
     let (restricted, name) = (readers.is_some(), format!("D-{number} of {team}"));
     db::readers::update_restricted(&mut change.tx, design, restricted).await?;
     change.log(if restricted { Action::Restricted } else { Action::Unrestricted }, None, &name);
+    if restricted {
+        shares::revoke_public(&mut change, design).await?;
+    }
     for account in readers.into_iter().flatten() {
         if db::readers::insert(&mut change.tx, change.by.team, design, account.into()).await?.is_some() {
             change.log(Action::ReaderAdded, account, &name);

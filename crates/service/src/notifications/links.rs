@@ -40,6 +40,11 @@ impl Links {
         self.0.as_ref()?.passkey_origin()
     }
 
+    /// Returns the host name that passkeys are bound to. It is empty if the public URL has an IP address.
+    pub fn passkey_host(&self) -> String {
+        self.passkey_origin().and_then(|origin| origin.domain().map(str::to_owned)).unwrap_or_default()
+    }
+
     pub fn unsubscribe(&self, key: Uuid) -> String {
         self.with_secret("mail/stop", &key.to_string())
     }

@@ -34,6 +34,7 @@ impl Handle<GetAccountSecurity> for Service {
             by_operator: db::accounts::is_email_by_operator(&self.db, caller.account).await?,
             sends_mail: self.sends_mail(),
             uses_password: account.password_hash.is_some() && self.may_use_password(&account).await.is_ok(),
+            password_signs_in: db::instance::password_signs_in(&self.db, caller.account).await?,
             passkeys: passkeys.map(|row| Passkey { id: PasskeyId(row.id), name: row.name, used: row.used_at }).collect(),
             providers: providers.map(|one| (ProviderLink { slug: one.slug, name: one.name }, linked.contains(&one.id))).collect(),
             tokens_asleep: db::tokens::are_asleep(&self.db, caller.account, self.clock.now()).await?,

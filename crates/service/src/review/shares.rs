@@ -7,7 +7,7 @@ use db::accounts::{AccountKind, NewAccount};
 use db::shares::{Guest, NewShareRow, ShareFilter, ShareRow, ShareTarget};
 use mail::Email;
 use model::account::Caller;
-use model::ids::{AccountId, ProposalId, ShareId};
+use model::ids::{AccountId, DesignId, ProposalId, ShareId};
 use model::mailing::Delivery;
 use model::role::Permission;
 use model::share::{NewShare, Share, ShareKind, Shares};
@@ -138,6 +138,16 @@ pub(crate) fn of_proposal(proposal: ProposalId) -> ShareFilter<'static> {
 pub(crate) async fn revoke<By>(change: &mut Change<By>, share: &ShareRow, by: AccountId) -> Result<()> {
     if db::shares::revoke(&mut change.tx, share.id, by, change.at).await? {
         record(change, share, (Action::ShareRevoked, "share_revoked"), by);
+    }
+    Ok(())
+}
+
+/// Revokes a design's links that anybody can use, so that they stay dead when its restriction is lifted.
+pub(crate) async fn revoke_public(change: &mut Change, design: DesignId) -> Result<()> {
+    let by = change.by.account;
+    for id in db::shares::list_public(&mut *change.tx, design, change.at).await? {
+        let share = db::shares::find(&mut *change.tx, id, change.at).await?.ok_or_else(|| Error::not_found("link"))?;
+        revoke(change, &share, by).await?;
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::challenges::{Challenge, ChallengeId, expired};
 use super::company_sign_in::Arrival;
+use super::passkey_hosts::explain_other_host;
 use super::sign_ins::suspended;
 use crate::access::require_session;
 use crate::change::Change;
@@ -45,10 +46,13 @@ impl Handle<AddPasskey> for Service {
         let answer = serde_json::from_str(&answer).map_err(|_| not_accepted())?;
         let passkey = self.relying_party()?.finish_passkey_registration(&answer, &state).map_err(|_| not_accepted())?;
         let (id, credential) = (passkey.cred_id(), serde_json::to_value(&passkey)?);
-        if account != caller.account || !db::passkeys::insert(&mut change.tx, account, &name, (id, &credential), change.at).await? {
+        let host = self.config.links.passkey_host();
+        if account != caller.account || !db::passkeys::insert(&mut change.tx, account, &name, &host, (id, &credential), change.at).await? {
             return Err(not_accepted());
         }
         change.log(Action::PasskeyAdded, account, &name);
+        let text = "A passkey was added to your Quorum account. If that was not you, tell the operator of your Quorum at once.";
+        change.mail_notice(&caller.email, "Your Quorum account has a new passkey", text).await?;
         change.commit().await
     }
 }
@@ -90,9 +94,13 @@ impl Service {
         if passkeys.is_empty() {
             return Ok(None);
         }
-        let (options, state) = self.relying_party()?.start_passkey_authentication(&passkeys).map_err(|error| Error::internal(&error))?;
+        // The browser is asked anyway, because the host name of an older passkey is only assumed.
+        let obstacle = explain_other_host(&db::passkeys::list(&self.db, account).await?, &self.config.links.passkey_host());
+        let party = self.relying_party().map_err(|error| obstacle.clone().map_or(error, |why| Error::conflict("no-host-name", why)))?;
+        let (options, state) = party.start_passkey_authentication(&passkeys).map_err(|error| Error::internal(&error))?;
         let challenge = Challenge::Passkey { account, state, arrival: arrival.cloned() };
-        self.issue_request(serde_json::to_string(&options.public_key)?, challenge).await.map(Some)
+        let request = self.issue_request(serde_json::to_string(&options.public_key)?, challenge).await?;
+        Ok(Some(PasskeyRequest { obstacle, ..request }))
     }
 
     pub async fn finish_sign_in(&self, ticket: &str, answer: &str, client: &ClientInfo) -> Result<SignedIn> {
@@ -110,12 +118,12 @@ impl Service {
             change.commit().await?;
             return Err(not_accepted());
         };
-        db::passkeys::touch(&mut change.tx, id, &serde_json::to_value(passkey)?, change.at).await?;
+        db::passkeys::touch(&mut change.tx, id, &serde_json::to_value(passkey)?, &self.config.links.passkey_host(), change.at).await?;
         let active = db::accounts::find_by_id(&mut *change.tx, account).await?.filter(|account| !account.suspended);
         change.commit().await?;
         let active = active.ok_or_else(suspended)?;
         if arrival.is_none() {
-            self.may_use_password(&active).await?;
+            self.may_sign_in_with_password(&active).await?;
         }
         self.complete_sign_in(account, arrival, "with a password and a passkey", client.into()).await
     }
@@ -123,7 +131,7 @@ impl Service {
     async fn issue_request(&self, options: String, challenge: Challenge) -> Result<PasskeyRequest> {
         let ticket = secrets::link();
         self.store_challenge(&ticket_challenge(&ticket), &challenge).await?;
-        Ok(PasskeyRequest { ticket, options })
+        Ok(PasskeyRequest { ticket, options, obstacle: None })
     }
 
     pub(super) fn relying_party(&self) -> Result<RelyingParty> {

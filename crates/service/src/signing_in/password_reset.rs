@@ -158,7 +158,13 @@ async fn reset<By>(change: &mut Change<By>, account: &Account, password_hash: &s
             change.remove_passkeys(account.id, None).await?;
         }
     }
-    Ok(())
+    announce_password(change, &account.email).await
+}
+
+/// Tells an account's owner of its new password, because somebody else may have set it.
+pub(crate) async fn announce_password<By>(change: &mut Change<By>, email: &str) -> Result<()> {
+    let text = "Your Quorum account has a new password. If you did not set it or ask for it, tell the operator of your Quorum at once.";
+    change.mail_notice(email, "The password of your Quorum account has changed", text).await
 }
 
 /// Sets or removes a password, and ends everything that the old one had opened except the session `keep`.

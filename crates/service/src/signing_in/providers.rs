@@ -4,6 +4,7 @@ use db::providers::ProviderRow;
 use model::ids::{AccountId, ProviderId};
 use model::instance::{Incident, ProviderSettings, ProviderStatus, SignInStatus};
 use model::provider::Provider;
+use model::sign_in::PasswordPolicy;
 use platform::clock::fresh_id;
 use sign_in::oidc::{admission_warning, can_be_trusted, is_google, is_public, is_same_issuer, validate_issuer};
 
@@ -25,7 +26,7 @@ impl Service {
         let users = db::instance::list_password_users(&self.db, MAX_LISTED, self.clock.now()).await?;
         Ok(SignInStatus {
             providers: db::providers::list(&self.db).await?.into_iter().map(status).collect(),
-            passwords: db::instance::allows_passwords(&self.db).await?,
+            passwords: db::instance::find_password_policy(&self.db).await?,
             second_factor: db::instance::requires_passkey(&self.db).await?,
             unlinked: users.people,
             tokens: users.tokens,
@@ -74,24 +75,30 @@ impl Service {
         change.commit().await
     }
 
-    /// Allows passwords for everybody, or for operators only.
-    pub async fn set_passwords_allowed(&self, allowed: bool, actor: Actor) -> Result<()> {
+    /// Chooses who may sign in with a password.
+    pub async fn set_password_policy(&self, policy: PasswordPolicy, actor: Actor) -> Result<()> {
         let mut change = self.change_as(actor).await?;
         db::instance::lock(&mut *change.tx).await?;
-        if !allowed && db::providers::list(&mut *change.tx).await?.is_empty() {
+        if policy == PasswordPolicy::Operators && db::providers::list(&mut *change.tx).await?.is_empty() {
             return Err(Error::conflict("no-provider", "Add a provider first, or nobody but operators could sign in."));
         }
-        db::instance::update_passwords(&mut change.tx, allowed).await?;
-        change.end_password_sessions().await?;
-        change.log(Action::PasswordPolicyChanged, None, if allowed { "everybody" } else { "operators only" });
+        db::instance::update_passwords(&mut change.tx, policy).await?;
+        change.end_password_sessions(None).await?;
+        let who = match policy {
+            PasswordPolicy::Everybody => "everybody",
+            PasswordPolicy::Unlinked => "operators, and people without a company sign-in",
+            PasswordPolicy::Operators => "operators only",
+        };
+        change.log(Action::PasswordPolicyChanged, None, who);
         change.commit().await
     }
 }
 
 fn settings_of(provider: Provider) -> ProviderSettings {
     let Provider { slug, name, issuer, client_id, scopes, groups_claim, domains, trusted, makes_accounts, .. } = provider;
+    let everybody = makes_accounts && domains.is_empty();
     let (secret, scopes, domains) = (String::new(), scopes.join(" "), domains.join(" "));
-    ProviderSettings { slug, name, issuer, client_id, secret, scopes, groups_claim, domains, trusted, makes_accounts }
+    ProviderSettings { slug, name, issuer, client_id, secret, scopes, groups_claim, domains, trusted, makes_accounts, everybody }
 }
 
 fn validate(settings: &ProviderSettings, before: Option<&Provider>) -> Result<Provider> {
@@ -108,6 +115,10 @@ fn validate(settings: &ProviderSettings, before: Option<&Provider>) -> Result<Pr
     if domains.is_empty() && settings.makes_accounts && is_public(issuer) {
         let advice = "List your company's domains, or create accounts only for people with an invitation.";
         return Err(Error::invalid("domains", format!("Anybody can have an account at this provider. {advice}")));
+    }
+    if domains.is_empty() && settings.makes_accounts && !settings.everybody {
+        let advice = "List your company's domains, create accounts only for people with an invitation, or allow everybody at the provider.";
+        return Err(Error::invalid("domains", format!("Choose who gets an account. {advice}")));
     }
     if settings.trusted && !can_be_trusted(issuer) {
         return Err(Error::invalid("issuer", "Anybody can type any address at this provider, so its addresses cannot be trusted."));

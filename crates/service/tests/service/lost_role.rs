@@ -108,7 +108,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     hold_proposal: HoldProposal { proposal: scene.proposal, held: true };
     rename_proposal: api::proposals::RenameProposal { proposal: scene.proposal, title: "Books".into() };
     record_exchange: api::archives::RecordExchange {
-        team: SLUG.into(), number: 1, paths: vec!["a.md".into()], repository: None, proposal: None, text: None, pictures: Vec::new()
+        team: SLUG.into(), number: 1, paths: vec!["a.md".into()], repository: None, proposal: None, text: None, pictures: Vec::new(),
+        committed: None
     };
     unlink_files: api::archives::UnlinkFiles { team: SLUG.into(), number: 1, paths: vec!["a.md".into()] };
     remember_choices: api::archives::RememberChoices { team: SLUG.into(), folder: Some("docs".into()), skipped: Vec::new() };
@@ -197,7 +198,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     decline_access: api::readers::DeclineAccess { team: SLUG.into(), number: 1, account: scene.world.vi.account };
     change_policy: api::teams::ChangePolicy {
         team: SLUG.into(), approvals: Some(2), cover: None, changes_block: None, threads_block: None, owners: None, architecture: None,
-        comment_days: None, browser_approvals: None,
+        comment_days: None, browser_approvals: None, machine_approvals: None,
     };
     rename_team: api::team_life::RenameTeam { team: SLUG.into(), name: Some("Money".into()), slug: Some("money".into()) };
     set_team_state: api::team_life::SetTeamState { team: SLUG.into(), state: model::team_life::TeamState::Archived, confirm: String::new() };

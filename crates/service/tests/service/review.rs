@@ -8,6 +8,7 @@ mod decisions;
 mod gate;
 mod gates_in_lists;
 mod later_edits;
+mod machines;
 mod merge;
 mod merge_races;
 mod next_steps;

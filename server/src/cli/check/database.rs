@@ -1,17 +1,18 @@
-//! The lines about PostgreSQL: the server, the schema, the clock, and the providers that it stores.
+//! The lines about PostgreSQL: the server, the schema, the clock, and the providers and passkeys that it stores.
 
 use std::time::Duration;
 
 use db::check::ServerFacts;
 use db::time_zones::UnknownZone;
 use platform::clock::Clock;
+use service::{Links, explain_lockouts};
 use sign_in::oidc::admission_warning;
 use sqlx::PgConnection;
 use tokio::time::Instant;
 
 use super::{DATABASE_ADVICE, Verdict};
 use crate::cli::{database, migrate};
-use crate::config::DatabaseConfig;
+use crate::config::{AddressConfig, DatabaseConfig};
 
 const MIN_VERSION: i32 = 15;
 /// What a command, such as a backup, may open beside the server.
@@ -145,12 +146,16 @@ pub async fn schema(settings: Option<&DatabaseConfig>) -> Result<Verdict, String
     Ok(plan.problem().map_or_else(|| Verdict::Ok(plan.summary()), Verdict::Wrong))
 }
 
-/// Warns of each provider that limits accounts neither by domains nor by invitations.
-pub async fn providers(reached: Option<&mut Reached>) -> Vec<Verdict> {
+/// Warns of each provider that limits accounts neither by domains nor by invitations, and of passkeys for another host name.
+pub async fn sign_in(reached: Option<&mut Reached>, address: &AddressConfig) -> Vec<Verdict> {
     let Some(Reached { connection, .. }) = reached else { return Vec::new() };
     // An empty or old database has no such table, and the other lines report every other failure.
-    let rows = db::providers::list(connection).await.unwrap_or_default();
-    rows.iter().filter_map(|row| admission_warning(&row.provider)).map(Verdict::Warning).collect()
+    let rows = db::providers::list(&mut *connection).await.unwrap_or_default();
+    let lockouts = match address.public_url() {
+        Ok(url) => explain_lockouts(connection, &Links::new(url)).await.unwrap_or_default(),
+        Err(_) => None,
+    };
+    rows.iter().filter_map(|row| admission_warning(&row.provider)).chain(lockouts).map(Verdict::Warning).collect()
 }
 
 /// Compares the database's clock with ours. The time that the question takes does not count as a difference.

@@ -87,8 +87,8 @@ impl HandleInBrowser<ResetPassword> for BrowserRequest {
 }
 
 impl HandleInBrowser<ChangePassword> for BrowserRequest {
-    async fn handle(&self, ChangePassword { current, new }: ChangePassword) -> Result<()> {
-        self.service.change_password(self.require_caller()?, &current, &new, &self.client).await?;
+    async fn handle(&self, ChangePassword { current, new, revoke_tokens }: ChangePassword) -> Result<()> {
+        self.service.change_password(self.require_caller()?, &current, &new, revoke_tokens, &self.client).await?;
         self.renew_session().await
     }
 }

@@ -198,7 +198,7 @@ export type CarriableApproval = {
 export type Change = { from: number; to: number; insert: string };
 
 /** Changes the caller's password and ends their other sessions. */
-export type ChangePassword = { current: string; new: string };
+export type ChangePassword = { current: string; new: string; revoke_tokens: boolean };
 
 /** A span of text written by one Yjs client. */
 export type ClientSpan = {
@@ -620,7 +620,7 @@ export type IncomingChanges = {
 };
 
 /** Why a team member cannot review. */
-export type IneligibleReason = "viewer" | "suspended" | "no_reader" | "token";
+export type IneligibleReason = "viewer" | "suspended" | "no_reader" | "token" | "machine";
 
 /** A link for joining a team. */
 export type InvitationId = string;

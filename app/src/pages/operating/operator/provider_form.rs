@@ -13,8 +13,8 @@ pub fn provider_form(stored: Option<ProviderSettings>, taken: Vec<String>, promp
     let call = prompt.call::<SaveProvider>("Provider saved.");
     let problem = field_errors(move || call.value().get(), FIELDS);
     let is_stored = stored.is_some();
-    let ProviderSettings { slug, name, issuer, client_id, scopes, groups_claim, domains, trusted, makes_accounts, .. } =
-        stored.unwrap_or_else(defaults);
+    let ProviderSettings { slug, name, issuer, client_id, scopes, groups_claim, domains, trusted, makes_accounts, everybody, .. } =
+        stored.unwrap_or_else(ProviderSettings::initial);
     let slug = if is_stored {
         view! { <input type="hidden" name="provider[slug]" value=slug/> }.into_any()
     } else {
@@ -49,7 +49,7 @@ pub fn provider_form(stored: Option<ProviderSettings>, taken: Vec<String>, promp
                 name="provider[domains]"
                 id="domains"
                 label="Allowed domains"
-                hint="Separated by spaces. If empty, everybody who can sign in at the provider can get an account."
+                hint="Separated by spaces. People with an address in these domains need no invitation."
                 maxlength=2000
                 optional=true
                 value=domains
@@ -58,21 +58,13 @@ pub fn provider_form(stored: Option<ProviderSettings>, taken: Vec<String>, promp
             <Field name="provider[scopes]" id="scopes" label="Scopes" hint="Besides “openid”." maxlength=1000 optional=true value=scopes/>
             <Field name="provider[groups_claim]" id="claim" label="Groups claim" value=groups_claim problem=problem("groups_claim")/>
             {checkbox("provider[makes_accounts]", makes_accounts, "Create an account at a person’s first sign-in")}
+            {checkbox("provider[everybody]", everybody, "If no domains are listed, create one for everybody who can sign in at the provider")}
             {checkbox("provider[trusted]", trusted, "Treat addresses in these domains as verified")}
             <FormError problem=problem("")/>
             {prompt.buttons("Save provider", false, call.pending())}
         </CallForm>
     }
     .into_any()
-}
-
-fn defaults() -> ProviderSettings {
-    ProviderSettings {
-        scopes: ProviderSettings::DEFAULT_SCOPES.into(),
-        groups_claim: ProviderSettings::DEFAULT_GROUPS_CLAIM.into(),
-        makes_accounts: true,
-        ..ProviderSettings::default()
-    }
 }
 
 /// Warns of a slug that is taken, because saving it changes that provider instead of adding one.

@@ -106,7 +106,7 @@ fn removal_form(slug: String, prompt: Prompt) -> AnyView {
                 <input type="hidden" name="slug" value=slug/>
                 <p>
                     "Its sessions and rules end, and its people stay in their teams. \
-                     A mailbox will be enough to open their accounts, so suspend those who have left first."
+                     Their old password or their mailbox will be enough to open their accounts, so suspend those who have left first."
                 </p>
                 <Notice tone>{outcome}</Notice>
                 {affected("People who will be locked out", people)}

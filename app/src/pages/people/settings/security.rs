@@ -24,10 +24,10 @@ async fn load() -> Result<Security> {
 }
 
 fn render(data: Refetchable<Security>, prompt: Prompt) -> AnyView {
-    let AccountSecurity { uses_password, providers, .. } = data.with_untracked(|(security, ..)| security.clone());
+    let AccountSecurity { uses_password, password_signs_in, providers, .. } = data.with_untracked(|(security, ..)| security.clone());
     let passkeys = Memo::new(move |_| data.with(|(security, ..)| security.passkeys.clone()));
     let groups = [
-        uses_password.then(|| password::group(prompt)),
+        uses_password.then(|| password::group(password_signs_in, prompt)),
         uses_password.then(|| passkeys::group(passkeys, prompt)),
         (!providers.is_empty()).then(|| providers::group(providers, uses_password)),
         Some(sessions::group(Memo::new(move |_| data.with(|(_, sessions, _)| sessions.clone())), prompt)),

@@ -12,12 +12,13 @@ use crate::components::{Call, Refetchable, SecondSelect, SelectRow, SettingForm,
 /// A rule's field, its words, and whether a policy has it.
 type Rule = (&'static str, &'static str, fn(Policy) -> bool);
 
-const RULES: [Rule; 5] = [
+const RULES: [Rule; 6] = [
     ("owners", "Owners approve changes to their sections", |policy| policy.owners),
     ("changes_block", "Nobody is still requesting changes", |policy| policy.changes_block),
     ("threads_block", "No blocking comment is open", |policy| policy.threads_block),
     ("architecture", "Architecture errors are fixed or accepted", |policy| policy.architecture),
     ("browser_approvals", "Approvals come from a browser, not from a token", Policy::needs_browser),
+    ("machine_approvals", "A machine account’s approval counts", |policy| policy.machine_approvals),
 ];
 
 const APPROVALS: &str = "Approvals needed";

@@ -4,6 +4,7 @@ use model::invisible::spell_out;
 use std::collections::BTreeMap;
 
 use leptos::prelude::*;
+use model::approval::IneligibleReason;
 use model::decision::Vote;
 use model::review::ReviewStatus;
 
@@ -56,6 +57,7 @@ pub(super) fn status_suffix(status: ReviewStatus) -> String {
         ReviewStatus::Withdrawn => "; withdrawn".into(),
         ReviewStatus::Dismissed { by, reason } => format!("; dismissed by {}: {reason}", by.name),
         ReviewStatus::Lapsed => "; did not count: they had left the team".into(),
+        ReviewStatus::Barred(IneligibleReason::Machine) => "; did not count: it is a machine account".into(),
         ReviewStatus::Barred(why) => format!("; did not count: they were {} by then", why.phrase()),
     }
 }

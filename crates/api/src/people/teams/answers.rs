@@ -31,6 +31,8 @@ pub struct MergeRules {
     comment_days: u8,
     /// Whether approvals count only from a browser.
     browser_approvals: bool,
+    /// Whether a machine account's approval counts.
+    machine_approvals: bool,
 }
 
 impl From<Policy> for MergeRules {
@@ -46,6 +48,7 @@ impl From<Policy> for MergeRules {
             owners,
             comment_days,
             browser_approvals: policy.needs_browser(),
+            machine_approvals: policy.machine_approvals,
         }
     }
 }

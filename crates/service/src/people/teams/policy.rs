@@ -28,6 +28,7 @@ impl Handle<ChangePolicy> for Service {
             architecture: rules.architecture.unwrap_or(before.architecture),
             comment_days: rules.comment_days.or(before.comment_days),
             browser_approvals: rules.browser_approvals.or(before.browser_approvals),
+            machine_approvals: rules.machine_approvals.unwrap_or(before.machine_approvals),
         };
         self.update_policy(caller, &rules.team, apply).await
     }

@@ -61,8 +61,10 @@ async fn assemble(
     (rows, mut reviews): (GateRows, Vec<ReviewRow>),
     now: OffsetDateTime,
 ) -> Result<GateInput> {
-    if policy.needs_browser() && context.state != ProposalState::Merged {
-        reviews.iter_mut().for_each(discount_token_approval);
+    if context.state != ProposalState::Merged {
+        for review in &mut reviews {
+            discount_approval(review, policy);
+        }
     }
     let practices = match context.kind {
         Some(kind) => Some(question_statuses(&rows, kind, text).await?),
@@ -101,10 +103,15 @@ async fn assemble(
     Ok(GateInput { facts, reviews, senders: rows.senders })
 }
 
-/// An approval by token that came before the rule against them counts no more than one after it.
-fn discount_token_approval(review: &mut ReviewRow) {
+/// Marks an approval that the rules do not count, even if it was given under other rules.
+fn discount_approval(review: &mut ReviewRow, policy: Policy) {
     let SubmittedVerdict { verdict, outcome, .. } = &mut review.submitted;
-    if review.is_by_token && (*verdict, *outcome) == (Verdict::Approve, VerdictOutcome::Active) {
+    if (*verdict, *outcome) != (Verdict::Approve, VerdictOutcome::Active) {
+        return;
+    }
+    if review.is_by_machine && !policy.machine_approvals {
+        *outcome = VerdictOutcome::Ineligible(IneligibleReason::Machine);
+    } else if review.is_by_token && policy.needs_browser() {
         *outcome = VerdictOutcome::Ineligible(IneligibleReason::Token);
     }
 }

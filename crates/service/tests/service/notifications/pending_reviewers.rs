@@ -95,7 +95,9 @@ async fn the_approval_of_a_viewer_or_suspended_account_is_kept_but_does_not_coun
                 .await
         }
         IneligibleReason::Suspended => world.service.call(&operator, SetSuspended { account: world.bo.account, suspended: on }).await,
-        IneligibleReason::NoReader | IneligibleReason::Token => unreachable!("the design is not restricted, and no token is used"),
+        IneligibleReason::NoReader | IneligibleReason::Token | IneligibleReason::Machine => {
+            unreachable!("the design is not restricted, and no token is used")
+        }
     };
     for why in [IneligibleReason::Viewer, IneligibleReason::Suspended] {
         bar(why, true).await.unwrap();

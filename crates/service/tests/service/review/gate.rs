@@ -191,6 +191,7 @@ const BY_SECTION: Policy = Policy {
     architecture: true,
     comment_days: None,
     browser_approvals: None,
+    machine_approvals: false,
 };
 
 #[testkit::test]

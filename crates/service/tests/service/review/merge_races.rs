@@ -180,6 +180,7 @@ const STRICTER: Policy = Policy {
     architecture: true,
     comment_days: None,
     browser_approvals: None,
+    machine_approvals: false,
 };
 
 #[testkit::test]

@@ -123,6 +123,7 @@ const IMPERSONAL: &str = "
     audit: hash previous
     challenges: code_hash id
     comments: outcome
+    committed_files: file_hash text_hash
     conflicts: end_at kind resolution start_at
     connections: kind off problem secrets status_name types
     deliveries: outcome state type
@@ -149,7 +150,7 @@ const IMPERSONAL: &str = "
     outgoing_mail: label state topic
     overrides: requirement
     owners: label
-    passkeys: credential_id
+    passkeys: credential_id host
     password_resets: token_hash
     picture_holders: hash
     picture_uploads: hash
