@@ -38,7 +38,7 @@ pub struct Endpoint {
     pub answer: Answer,
     /// The description of status 409, if it can occur.
     pub conflicts: Option<&'static str>,
-    /// Whether an unknown query parameter is an error instead of being ignored.
+    /// Whether an unknown query parameter or field of the body is an error instead of being ignored.
     pub is_strict: bool,
     /// Whether a GET can be forbidden, as every write can.
     pub is_for_admins: bool,

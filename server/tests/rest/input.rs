@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
-use crate::common::TestResponse;
+use crate::common::{TestResponse, mcp};
 use crate::rest::fixture::World;
 
 const DESIGNS: &str = "/teams/payments/designs";
@@ -59,13 +59,62 @@ async fn the_size_limit_applies_to_the_text_and_not_its_json(db: PgPool) {
 #[testkit::test]
 async fn unknown_parameters_are_reported_and_newer_endpoints_reject_them(db: PgPool) {
     let world = World::new(db).await;
-    let made = world.ada.post(&format!("{DESIGNS}?dry"), json!({ "markdown": "# Ledger\n", "titel": "Books", "a\r\nb": 1 })).await;
+    let (_, proposal) = world.create_design("# Ledger\n").await;
+    let made =
+        world.ada.post(&format!("/proposals/{proposal}/close?dry"), json!({ "reason": "Later.", "titel": "Books", "a\r\nb": 1 })).await;
     let mut named: Vec<&str> = made.header("quorum-ignored").split(", ").collect();
     named.sort_unstable();
-    assert_eq!((made.status, named), (201, vec!["a%0D%0Ab", "dry", "titel"]));
+    assert_eq!((made.status, named), (204, vec!["a%0D%0Ab", "dry", "titel"]));
     assert_eq!(world.ada.get(&format!("{DESIGNS}?stat=accepted&search=a")).await.header("quorum-ignored"), "stat");
     assert_eq!(world.ada.get(&format!("{DESIGNS}?search=a")).await.header("quorum-ignored"), "");
     assert_eq!(world.ada.get(&format!("{DESIGNS}/1/proposals?stat=draft")).await.problem_code(), "invalid");
+}
+
+fn assert_refuses(answer: &TestResponse, name: &str) {
+    assert_eq!(answer.status, 422, "{name}: {}", answer.text);
+    assert_eq!(serde_json::from_str::<Value>(&answer.text).unwrap()["field"], name);
+    assert_eq!(answer.header("quorum-ignored"), "");
+}
+
+#[testkit::test]
+async fn an_unknown_name_creates_no_design(db: PgPool) {
+    let world = World::new(db).await;
+    let file = json!({ "path": "pay.md", "text": "# Pay\n", "fingerprint": "", "title": "Pay", "state": "proposed" });
+    for name in ["restriced", "private"] {
+        for (path, body) in [(DESIGNS, json!({ "markdown": "# Pay\n" })), ("/teams/payments/archive/designs", file.clone())] {
+            assert_refuses(&world.ada.post(&format!("{path}?{name}=true"), body.clone()).await, name);
+            let mut misspelt = body;
+            misspelt[name] = true.into();
+            assert_refuses(&world.ada.post(path, misspelt).await, name);
+        }
+        let raw = world.ada.request(Method::POST, &format!("{DESIGNS}?{name}=true")).header("content-type", "text/markdown");
+        assert_refuses(&TestResponse::send(raw.body("# Pay\n")).await, name);
+        let by_agent = mcp::call(&world.server, &world.ada.token, "create", json!({ "markdown": "# Pay\n", name: true })).await;
+        assert!(by_agent.unwrap_err().contains(name));
+    }
+    assert_refuses(&world.ada.post("/teams/payments/archive/designs?restricted=true", file).await, "restricted");
+    assert_eq!(world.ada.get(DESIGNS).await.json::<Value>()["items"], json!([]));
+
+    let known = world.ada.post(&format!("{DESIGNS}?title=Other&restricted=true"), json!({ "markdown": "# Pay\n" })).await;
+    assert_eq!((known.status, known.header("quorum-ignored")), (201, "title"));
+    assert_eq!(known.json::<Value>()["restricted"], true);
+}
+
+#[testkit::test]
+async fn an_unknown_name_passes_neither_gate(db: PgPool) {
+    let world = World::new(db).await;
+    world.approve_and_merge(&world.create_design("# Ledger\n").await.1).await;
+    assert_eq!(world.design("1/gate?proposal=1").await["passes"], true);
+    assert_refuses(&world.reader.get(&format!("{DESIGNS}/1/gate?proposals=2")).await, "proposals");
+    let by_agent = mcp::call(&world.server, &world.reader.token, "gate", json!({ "name": "D-1", "proposal": 2 })).await;
+    assert!(by_agent.unwrap_err().contains("proposal"));
+
+    let texts = json!({ "title": "Fix a typo" });
+    let ask = async |query: &str, body| world.reader.post(&format!("/teams/payments/gate{query}"), body).await;
+    assert_eq!(ask("", json!({ "texts": texts, "requires_design": true })).await.json::<Value>()["passes"], false);
+    assert_refuses(&ask("", json!({ "texts": texts, "require_design": true })).await, "require_design");
+    assert_refuses(&ask("?requires_design=true", json!({ "texts": texts })).await, "requires_design");
+    assert_refuses(&ask("", json!({ "texts": { "description": "Design: D-2" } })).await, "texts.description");
 }
 
 #[testkit::test]

@@ -20,11 +20,13 @@ operations! {
         route: Post("/teams/{slug}/gate"), id: "pull_request_gate", tag: "designs",
         summary: "Check whether the designs that a pull request names let it proceed.",
         answer: Answer::json::<Self, PullRequestGate>(200, "The result is in `passes`"),
+        is_strict: true,
     };
 }
 
 /// The words of a pull request.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 pub struct PullRequestTexts {
     pub title: Option<String>,
     /// Its description, in Markdown.

@@ -60,6 +60,10 @@ operations! {
         #[serde(default)]
         #[schema(example = "9fceb02d0ae598e95dc970b74767f19372d61af8")]
         commit: Option<String>,
+        /// The hash of the file as git's last commit has it, if the text has uncommitted changes.
+        #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(skip))]
+        committed: Option<String>,
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
@@ -105,6 +109,7 @@ operations! {
         summary: "Create a design from a file. Any state but `proposed` needs the `admin` scope, and is recorded as imported.",
         answer: Answer::json::<Self, Imported>(201, "The design"),
         conflicts: Some("`path-taken`: a design has this file already; `restricted-copy`: a restricted design has this text"),
+        is_strict: true,
     };
 
     /// Opens or updates the one proposal that has the changes of a design's file. Role: editor. Conflicts: `text-conflict`, `held`.
@@ -127,6 +132,10 @@ operations! {
         #[serde(default)]
         #[schema(example = "9fceb02d0ae598e95dc970b74767f19372d61af8")]
         commit: Option<String>,
+        /// The hashes of the file as git's latest commits have it, newest first. They prove which pushed text it descends from.
+        #[serde(default)]
+        #[cfg_attr(feature = "typescript", ts(skip))]
+        committed: Vec<String>,
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
@@ -142,7 +151,8 @@ operations! {
         summary: "Propose the changes of a design's file, in the proposal that has its earlier changes if that is open.",
         answer: Answer::json::<Self, Updated>(200, "The proposal"),
         conflicts: Some("`text-conflict`: the proposal has changed the same sentence or picture; `no-file`; `file-changed`; `held`; \
-                         `pushed`: somebody else has pushed this file to an open proposal; `not-accepted-yet`; `design-over`; `archived`"),
+                         `pushed`: somebody else has pushed this file to an open proposal, or it lacks pushed words; \
+                         `not-accepted-yet`; `design-over`; `archived`"),
     };
 
     /// Records where a design's file is. Role: editor. Conflicts: `path-taken`.

@@ -309,6 +309,7 @@ operations! {
         route: Get("/teams/{slug}/designs/{number}/gate"), id: "design_gate", tag: "designs",
         summary: "Check whether code that depends on a design may proceed.",
         answer: Answer::json::<Self, DesignGate>(200, "The result is in `passes`; the other fields explain it"),
+        is_strict: true,
     };
 
     /// [`ListDesigns`] or a ranked search, with the filter as a query string.

@@ -21,7 +21,11 @@ pub fn add(document: &mut Value, endpoint: &Endpoint) {
         described["parameters"] = parameters.into();
     }
     if shape.has_body() {
-        let content = add_content(document, (endpoint.input)(), Some(shape.schema.clone()));
+        let mut schema = shape.schema.clone();
+        if endpoint.is_strict {
+            schema["additionalProperties"] = false.into();
+        }
+        let content = add_content(document, (endpoint.input)(), Some(schema));
         described["requestBody"] = json!({ "required": true, "content": content });
     }
     described["responses"] = errors(endpoint, &shape);

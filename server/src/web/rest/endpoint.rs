@@ -11,7 +11,6 @@ use axum::routing::{MethodFilter, on};
 use axum::{RequestExt, Router};
 use http::StatusCode;
 use http::header::CONTENT_TYPE;
-use model::error::AppError;
 use serde::de::value::MapDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
@@ -71,10 +70,8 @@ impl Route {
         if self.shape.has_query() {
             let query = form_urlencoded::parse(request.uri().query().unwrap_or_default().as_bytes());
             let (known, unknown) = self.keep_known(query.into_owned());
-            if let Some(name) = unknown.first().filter(|_| self.endpoint.is_strict) {
-                return Err(AppError::invalid(name, format!("The query string is invalid: unknown field `{name}`.")).into());
-            }
             ignored.set_parameters(unknown);
+            self.refuse_if_strict(&ignored)?;
             // Only this reader takes numbers and booleans from text.
             let in_path = fields.into_iter().map(|(name, value)| (name, value.as_str().map_or_else(|| value.to_string(), str::to_owned)));
             let all = form_urlencoded::Serializer::new(String::new()).extend_pairs(in_path.chain(known)).finish();
@@ -86,7 +83,12 @@ impl Route {
             ignored.set_fields(unknown);
             fields.extend(known);
         }
+        self.refuse_if_strict(&ignored)?;
         self.deserialize("body", MapDeserializer::<_, serde_json::Error>::new(fields.into_iter()))
+    }
+
+    fn refuse_if_strict(&self, ignored: &Ignored) -> Result<(), Problem> {
+        if self.endpoint.is_strict { Ok(ignored.refuse()?) } else { Ok(()) }
     }
 
     /// Returns the fields that the operation takes from there, and the names of the others. So nothing can replace a part of the path.

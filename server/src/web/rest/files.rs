@@ -32,6 +32,7 @@ pub fn routes() -> OpenApiRouter<AppState> {
 
 /// A design to create.
 #[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
 struct NewDesign {
     /// If empty or absent, the front matter's `title` or else the first heading is used.
     #[serde(default)]
@@ -50,6 +51,7 @@ struct NewDesign {
 /// Query parameters for a file sent as the whole body.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
 struct FileQuery {
     /// The title, when the body is `text/markdown`. Works like `title` in the JSON body.
     #[serde(default)]
@@ -70,7 +72,7 @@ struct JsonQuery {
     restricted: bool,
 }
 
-/// A text to import, sent as JSON or as the whole body.
+/// A text to import, sent as JSON or as the whole body. An unknown name is refused, because it may be a misspelt `restricted`.
 struct ImportBody(DesignRequest);
 
 impl<S: Send + Sync> FromRequest<S> for ImportBody {
@@ -78,6 +80,7 @@ impl<S: Send + Sync> FromRequest<S> for ImportBody {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
+        let Query(FileQuery { title, restricted, template, checklist }) = Query::from_request_parts(&mut parts, state).await?;
         let Some(kind) = media_type(&parts.headers).filter(|kind| kind.essence_str() == "text/markdown") else {
             let Query::<JsonQuery>(query) = Query::from_request_parts(&mut parts, state).await?;
             let Json(NewDesign { title, markdown, template, checklist, restricted }) =
@@ -85,7 +88,6 @@ impl<S: Send + Sync> FromRequest<S> for ImportBody {
             let (markdown, restricted) = (markdown.map(String::into_bytes), restricted || query.restricted);
             return Ok(Self(DesignRequest { title, markdown, template, checklist, restricted }));
         };
-        let Query(FileQuery { title, restricted, template, checklist }) = Query::from_request_parts(&mut parts, state).await?;
         let bytes = Bytes::from_request(Request::from_parts(parts, body), state).await?;
         let charset = kind.get_param("charset").map(|name| name.as_str());
         Ok(Self(DesignRequest { title, markdown: Some(to_utf8(&bytes, charset)?), template, checklist, restricted }))

@@ -1,4 +1,4 @@
-//! Unknown fields and query parameters. Clients rely on their being accepted, so they are only listed in a response header.
+//! Unknown fields and query parameters. Clients rely on their being accepted, so most endpoints only list them in a response header.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -6,6 +6,7 @@ use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
 use http::{HeaderName, HeaderValue};
+use model::error::AppError;
 use url::form_urlencoded;
 
 const HEADER: HeaderName = HeaderName::from_static("quorum-ignored");
@@ -33,6 +34,17 @@ impl Ignored {
     /// Records the body fields that were not read.
     pub fn set_fields(&self, names: Vec<String>) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).fields = names;
+    }
+
+    /// Fails if any part of the request was not read. Nothing is ignored then, so the names are forgotten.
+    pub fn refuse(&self) -> Result<(), AppError> {
+        let Names { parameters, fields } = std::mem::take(&mut *self.0.lock().unwrap_or_else(PoisonError::into_inner));
+        let (source, name) = match (parameters.first(), fields.first()) {
+            (Some(name), _) => ("query string", name),
+            (None, Some(name)) => ("body", name),
+            (None, None) => return Ok(()),
+        };
+        Err(AppError::invalid(name, format!("The {source} is invalid: unknown field `{name}`.")))
     }
 
     /// Returns the names as a header value, each URL-encoded.
