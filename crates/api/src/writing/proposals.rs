@@ -94,7 +94,7 @@ operations! {
         /// Reviewers who are not listed keep their sections.
         #[serde(default)]
         sections: Vec<ReadingList>,
-        /// The shared answers that the page has listed. With this field, all shared answers are published. Conflicts: `answers-changed`.
+        /// The shared answers that the page has listed. Only these are published. Conflicts: `answers-changed`.
         #[serde(default)]
         answers: Option<Vec<CommentId>>,
     } -> i32, rpc: "/rpc/proposals/send", continue_as: true, limit: LongForm;

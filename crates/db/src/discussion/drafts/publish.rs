@@ -24,8 +24,8 @@ pub struct PublishedDraft {
 pub enum Selection<'a> {
     All,
     Replies,
-    /// The shared answers, which somebody else may be sending: all of them, or only these.
-    Shared(Option<&'a [CommentId]>),
+    /// These shared answers, which somebody else may be sending.
+    Shared(&'a [CommentId]),
     One(ThreadId),
 }
 
@@ -33,8 +33,8 @@ impl Selection<'_> {
     fn ids(self) -> Option<Vec<uuid::Uuid>> {
         match self {
             Self::One(draft) => Some(vec![draft.0]),
-            Self::Shared(Some(answers)) => Some(answers.iter().map(|answer| answer.0).collect()),
-            Self::All | Self::Replies | Self::Shared(None) => None,
+            Self::Shared(answers) => Some(answers.iter().map(|answer| answer.0).collect()),
+            Self::All | Self::Replies => None,
         }
     }
 }

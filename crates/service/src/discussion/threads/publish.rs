@@ -36,9 +36,7 @@ pub(crate) async fn publish_drafts(
 
 /// Publishes the shared answers that the caller's page has `listed` with a merge. The others stay their writers' drafts.
 pub(crate) async fn publish_shared(change: &mut Change, context: &ProposalContext, listed: Option<&[CommentId]>) -> Result<()> {
-    let Some(listed) = listed else { return Ok(()) };
-    let shown = require_listed(change, context, listed).await?;
-    post_shared(change, context, Some(&shown)).await.map(drop)
+    post_shared(change, context, listed).await.map(drop)
 }
 
 /// Returns those of the `listed` answers that the caller may see. Fails if another author's answer has come since.
@@ -54,19 +52,21 @@ async fn require_listed(change: &mut Change, context: &ProposalContext, listed: 
     Ok(seen.iter().map(|answer| answer.id).filter(|id| listed.contains(id)).collect())
 }
 
-/// Posts all shared answers, or `only` some, under their writers' names.
-async fn post_shared(change: &mut Change, context: &ProposalContext, only: Option<&[CommentId]>) -> Result<Vec<PostedReply>> {
+/// Posts the shared answers that the caller's page has `listed`, under their writers' names.
+async fn post_shared(change: &mut Change, context: &ProposalContext, listed: Option<&[CommentId]>) -> Result<Vec<PostedReply>> {
+    let Some(listed) = listed else { return Ok(Vec::new()) };
+    let shown = require_listed(change, context, listed).await?;
     let (sender, mut replies) = (change.by.account, Vec::new());
     for writer in db::drafts::list_sharers(&mut *change.tx, context.proposal).await? {
         change.by.account = writer;
-        let posted = post(change, context, Selection::Shared(only)).await;
+        let posted = post(change, context, Selection::Shared(&shown)).await;
         change.by.account = sender;
         replies.extend(posted?.1);
     }
     Ok(replies)
 }
 
-/// Publishes the shared answers and the caller's draft replies with the `request` for a review, and returns whom it notified.
+/// Publishes the `listed` shared answers and the caller's draft replies with the `request` for a review, and returns whom it notified.
 ///
 /// Each person gets one entry for all of them. For those who are awaited, that is the request itself.
 pub(crate) async fn publish_answers(
@@ -75,12 +75,8 @@ pub(crate) async fn publish_answers(
     request: &InboxDetail,
     listed: Option<&[CommentId]>,
 ) -> Result<Vec<AccountId>> {
-    let (proposal, sender, mut replies) = (context.proposal, change.by.account, Vec::new());
-    if let Some(listed) = listed {
-        require_listed(change, context, listed).await?;
-        // Also those that the sender cannot see, because their writers meant them to go with the next revision.
-        replies = post_shared(change, context, None).await?;
-    }
+    let (proposal, sender) = (context.proposal, change.by.account);
+    let mut replies = post_shared(change, context, listed).await?;
     replies.extend(post(change, context, Selection::Replies).await?.1);
     let mut own_points: BTreeMap<AccountId, BTreeSet<ThreadId>> = BTreeMap::new();
     for PostedReply { thread, concerned, .. } in &replies {

@@ -55,6 +55,27 @@ async fn whoever_sends_sends_the_answers_that_they_saw_under_their_writers_names
 }
 
 #[testkit::test]
+async fn sending_publishes_only_the_answers_that_its_dialog_listed(db: PgPool) {
+    let (world, proposal, thread) = with_point(db).await;
+    let own_point = world.start_thread(&world.di, proposal, "More", Kind::Question).await;
+    let listed = done(&world, &world.ada, thread).await;
+    let hidden = done(&world, &world.ada, own_point).await;
+    let are_drafts = async || {
+        let threads = world.service.call(&world.ada, ListThreads { proposal }).await.unwrap();
+        [listed, hidden].map(|id| threads.iter().flat_map(|thread| &thread.comments).find(|one| one.id == id).unwrap().draft)
+    };
+    let send = |who, answers| world.service.call(who, SendForReview { answers: Some(answers), ..SendForReview::new(proposal, vec![]) });
+    // Flo is no author, and Di made the second point. Naming an answer that the dialog cannot have listed changes nothing.
+    let flo = create_member(&world.db, world.team, "Flo", "editor").await;
+    send(&flo, vec![listed]).await.unwrap();
+    assert_eq!(are_drafts().await, [true, true]);
+    send(&world.di, vec![listed]).await.unwrap();
+    assert_eq!(are_drafts().await, [false, true]);
+    send(&world.ada, vec![hidden]).await.unwrap();
+    assert_eq!(are_drafts().await, [false, false]);
+}
+
+#[testkit::test]
 async fn a_merge_publishes_shared_answers_while_their_writer_can_edit(db: PgPool) {
     let (world, proposal, thread) = with_point(db).await;
     let answer = done(&world, &world.ada, thread).await;

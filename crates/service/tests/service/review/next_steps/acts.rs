@@ -112,11 +112,15 @@ impl Scene {
     async fn send(&self, who: &Caller, to: Vec<&Caller>) -> Result<()> {
         let (proposal, reviewers) = (self.proposal, to.iter().map(|reviewer| reviewer.account.into()).collect());
         let listed = self.threads(who).await.into_iter().flat_map(|thread| thread.comments).filter(|one| one.is_shared).map(|one| one.id);
-        let mut private = self.drafts().await;
-        private.retain(|(_, writer, is_shared, _)| !is_shared && *writer != who.account.0);
-        self.world.service.call(who, SendForReview { answers: Some(listed.collect()), ..SendForReview::new(proposal, reviewers) }).await?;
-        let left = self.drafts().await;
-        assert!(left.iter().all(|(_, _, is_shared, _)| !is_shared) && private.iter().all(|draft| left.contains(draft)), "{left:?}");
+        let listed: Vec<_> = listed.collect();
+        let others = async || -> Vec<uuid::Uuid> {
+            let query = sqlx::query_scalar("select id from drafts where proposal = $1 and (account <> $2 or is_shared) order by id");
+            query.bind(proposal.0).bind(who.account.0).fetch_all(&self.world.db).await.unwrap()
+        };
+        let mut unlisted = others().await;
+        unlisted.retain(|draft| listed.iter().all(|answer| answer.0 != *draft));
+        self.world.service.call(who, SendForReview { answers: Some(listed), ..SendForReview::new(proposal, reviewers) }).await?;
+        assert_eq!(others().await, unlisted);
         Ok(())
     }
 
