@@ -43,8 +43,11 @@ impl Failure {
         match self {
             Self::Silent | Self::NoSession | Self::ReadOnly => true,
             Self::Sql(sqlx::Error::Io(_)) => !self.is_about_certificate(),
-            // cannot_connect_now: the database is starting.
-            Self::Sql(sqlx::Error::Database(error)) => error.code().as_deref() == Some("57P03"),
+            // 28 wrong role or password, 3D missing database, 42 missing privilege. `PgBouncer` sends 08P01 for all of these.
+            Self::Sql(sqlx::Error::Database(error)) => {
+                self.is_over_limit()
+                    || !error.code().is_some_and(|code| ["28", "3D", "42", "08P01"].iter().any(|start| code.starts_with(start)))
+            }
             Self::Sql(_) => false,
         }
     }

@@ -82,7 +82,7 @@ impl From<sqlx::Error> for Error {
                 Self::database_unavailable()
             }
             // A commit may have arrived although its answer did not.
-            error if is_connection_lost(&error) => {
+            error if db::connection::is_lost(&error) => {
                 tracing::warn!(%error, "database unavailable");
                 Self::unavailable("The connection to the database was lost. If you changed something, check whether it was saved.")
             }
@@ -92,15 +92,6 @@ impl From<sqlx::Error> for Error {
             }
             error => Self::internal(&error),
         }
-    }
-}
-
-/// Returns whether the connection broke, or leads to a server that is stopping or has become a standby.
-fn is_connection_lost(error: &sqlx::Error) -> bool {
-    match error {
-        sqlx::Error::Io(_) => true,
-        sqlx::Error::Database(row) => row.code().is_some_and(|code| code.starts_with("08") || code.starts_with("57P") || code == "25006"),
-        _ => false,
     }
 }
 

@@ -1,11 +1,14 @@
 //! PostgreSQL becomes unavailable during editing and recovers. People keep collaborating, nothing is acknowledged early, nothing is lost.
 
+use std::process::Stdio;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use rooms::{Limits, RoomError};
 use sqlx::{AssertSqlSafe, Connection, PgConnection, PgPool};
+use tokio::io::{AsyncBufReadExt, BufReader};
 
+use crate::operating::support::{quorum, url_of, wait_until};
 use crate::rooms::client::{Client, Server};
 use crate::rooms::support::{World, test_limits};
 
@@ -15,10 +18,26 @@ struct Outage(PgConnection, String);
 impl Outage {
     /// Terminates all connections and refuses new connections.
     async fn begin(db: &PgPool) -> Self {
+        Self::after(db, "allow_connections false").await
+    }
+
+    /// Refuses connections with a code that says nothing of an outage, as PostgreSQL can on a full disk. Also returns that refusal.
+    async fn with_unusual_code(db: &PgPool) -> (Self, sqlx::Error) {
+        let outage = Self::after(db, "set local_preload_libraries = 'missing'").await;
+        loop {
+            // The pool first hands out the connections that were ended.
+            match db::ping(db).await {
+                Err(error) if error.as_database_error().is_some_and(|error| error.message().contains("missing")) => return (outage, error),
+                _ => {}
+            }
+        }
+    }
+
+    async fn after(db: &PgPool, alteration: &str) -> Self {
         let options = db.connect_options();
         let name = options.get_database().unwrap().to_owned();
         let mut connection = PgConnection::connect_with(&options.as_ref().clone().database("postgres")).await.unwrap();
-        sqlx::raw_sql(AssertSqlSafe(format!("alter database \"{name}\" allow_connections false"))).execute(&mut connection).await.unwrap();
+        sqlx::raw_sql(AssertSqlSafe(format!("alter database \"{name}\" {alteration}"))).execute(&mut connection).await.unwrap();
         sqlx::query("select pg_terminate_backend(pid) from pg_stat_activity where datname = $1")
             .bind(&name)
             .execute(&mut connection)
@@ -28,8 +47,9 @@ impl Outage {
     }
 
     async fn end(mut self) {
-        let back = format!("alter database \"{}\" allow_connections true", self.1);
-        sqlx::raw_sql(AssertSqlSafe(back)).execute(&mut self.0).await.unwrap();
+        for alteration in ["allow_connections true", "reset local_preload_libraries"] {
+            sqlx::raw_sql(AssertSqlSafe(format!("alter database \"{}\" {alteration}", self.1))).execute(&mut self.0).await.unwrap();
+        }
     }
 }
 
@@ -66,6 +86,38 @@ async fn edits_made_during_an_outage_are_stored_afterwards(db: PgPool) {
     assert_eq!(world.text().await, "during too ");
     let world = world.restarted().await;
     assert_eq!(world.text().await, "during too ");
+}
+
+#[testkit::test(own_database)]
+async fn edits_are_kept_whatever_code_postgresql_refuses_a_connection_with(db: PgPool) {
+    let world = World::new(&db).await;
+    let server = Server::start(&world).await;
+    let mut ada = Client::open_synced(&server, &world, &world.ada).await;
+    let mut ben = Client::open_synced(&server, &world, &world.ben).await;
+    // The first edit of a Yjs client needs the database.
+    ada.insert(0, "before ").await;
+    ada.wait_saved().await;
+    wait_until("the committer has given its connection back", async || db.num_idle() == db.size() as usize).await;
+
+    let (outage, refusal) = Outage::with_unusual_code(&db).await;
+    ada.insert(7, "during").await;
+    ben.until(|ben| ben.text() == "before during" && ben.modes == [1]).await;
+    assert_eq!(service::Error::from(refusal).0.status(), 503);
+
+    outage.end().await;
+    ada.wait_saved().await;
+    assert_eq!(world.restarted().await.text().await, "before during");
+}
+
+#[testkit::test(slow, own_database)]
+async fn a_starting_process_waits_whatever_code_postgresql_refuses_it_with(db: PgPool) {
+    let (outage, _) = Outage::with_unusual_code(&db).await;
+    let mut command = quorum(&url_of(&db), &["provider", "list", "--database-wait", "3600"]);
+    let mut child = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+    while !lines.next_line().await.unwrap().expect("it waits").contains("waiting for PostgreSQL") {}
+    outage.end().await;
+    assert!(child.wait().await.unwrap().success());
 }
 
 #[testkit::test(own_database)]

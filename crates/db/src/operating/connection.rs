@@ -1,6 +1,20 @@
 //! Statements about a connection itself. None is prepared, so that they also pass through a pooler that Quorum then refuses.
 
+use sqlx::postgres::{PgDatabaseError, PgSeverity};
 use sqlx::{Executor, PgConnection, Row};
+
+/// Returns whether the connection was refused or broke, or leads to a server that is stopping or has become a standby.
+pub fn is_lost(error: &sqlx::Error) -> bool {
+    match error {
+        sqlx::Error::Io(_) | sqlx::Error::Tls(_) => true,
+        sqlx::Error::Database(error) => error.try_downcast_ref::<PgDatabaseError>().is_some_and(|error| {
+            // A refusal is always fatal, but can have any code. On a full disk, it can be that of an internal error.
+            let ends_session = matches!(error.severity(), PgSeverity::Fatal | PgSeverity::Panic);
+            ends_session || ["08", "57P", "25006"].iter().any(|start| error.code().starts_with(start))
+        }),
+        _ => false,
+    }
+}
 
 /// What a connection leads to.
 #[derive(Debug)]

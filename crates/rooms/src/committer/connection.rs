@@ -10,9 +10,12 @@ use tokio::time::timeout;
 const RESET_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Acquires a connection that plans each statement only once. The plan never varies, and planning costs more than execution.
+///
+/// Every failure is [transient](is_transient), whatever its code, because it says nothing about the rows that wait.
 pub async fn acquire(db: &PgPool) -> sqlx::Result<PoolConnection<Postgres>> {
-    let mut connection = db.acquire().await?;
-    sqlx::raw_sql("set plan_cache_mode = force_generic_plan").execute(&mut *connection).await?;
+    let transient = |error| sqlx::Error::Io(std::io::Error::other(error));
+    let mut connection = db.acquire().await.map_err(transient)?;
+    sqlx::raw_sql("set plan_cache_mode = force_generic_plan").execute(&mut *connection).await.map_err(transient)?;
     Ok(connection)
 }
 
@@ -27,10 +30,9 @@ pub async fn release(mut connection: PoolConnection<Postgres>) {
 /// Returns whether the database is unavailable or busy, so that the same rows can be retried later.
 pub fn is_transient(error: &sqlx::Error) -> bool {
     match error {
-        // 08 connection, 25006 read-only standby, 40 conflict, 53 out of resources, 55 lock not available, 57 shutting down
-        sqlx::Error::Database(error) => {
-            error.code().is_some_and(|code| code == "25006" || ["08", "40", "53", "55", "57"].contains(&&code[..2]))
-        }
+        _ if db::connection::is_lost(error) => true,
+        // 40 conflict, 53 out of resources, 55 lock not available, 57 cancelled
+        sqlx::Error::Database(error) => error.code().is_some_and(|code| ["40", "53", "55", "57"].contains(&&code[..2])),
         sqlx::Error::ColumnDecode { .. } | sqlx::Error::Decode(_) | sqlx::Error::Encode(_) => false,
         _ => true,
     }
