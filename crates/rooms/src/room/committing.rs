@@ -264,6 +264,7 @@ impl Room {
         for deferred in deferred {
             match deferred {
                 Deferred::Read(reply, _) => self.handle(RoomEvent::Read(reply)).await,
+                Deferred::Resolve(reply, ranges, ..) => self.handle(RoomEvent::Resolve(ranges, reply)).await,
                 deferred => fail(deferred, &RoomError::Unavailable),
             }
         }

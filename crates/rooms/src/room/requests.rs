@@ -195,10 +195,10 @@ impl Room {
     }
 
     /// Sends a response for the text committed at `seq`. Only frames are sent while a reload is pending: the document may lack another
-    /// process's rows below `seq`, and a snapshot of it would replace them.
+    /// process's rows below `seq`, and a snapshot of it would replace them. The reload answers the reads.
     pub(super) fn deliver(&mut self, deferred: Deferred, seq: i64) {
         if self.needs_reload && !matches!(deferred, Deferred::Frame(..)) {
-            return fail(deferred, &RoomError::Unavailable);
+            return self.queue.defer(deferred);
         }
         match deferred {
             Deferred::Frame(peer, frame) => self.send(peer, frame),

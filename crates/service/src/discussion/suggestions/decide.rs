@@ -121,8 +121,13 @@ struct Acceptance {
 impl Rider for Acceptance {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         let (thread, me) = (self.thread, change.by.account);
-        let row = db::suggestions::lock(&mut change.tx, thread).await?;
-        let row = row.filter(|row| (row.state, row.edition) == (SuggestionState::Open, self.edition)).ok_or(RoomError::Outdated)?;
+        let row = db::suggestions::lock(&mut change.tx, thread).await?.ok_or(RoomError::Outdated)?;
+        if row.state != SuggestionState::Open {
+            return Err(already_decided(row.state));
+        }
+        if row.edition != self.edition {
+            return Err(RoomError::Outdated.into());
+        }
         db::suggestions::update_state(&mut change.tx, thread, SuggestionState::Accepted).await?;
         change.broadcast(Hint::Threads { team: context.team, id: context.proposal });
         // Without the mark, an earlier reply's author would seem to have accepted a suggestion that its own writer resolves.

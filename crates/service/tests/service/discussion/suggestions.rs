@@ -16,7 +16,7 @@ use model::suggestion::{SuggestedEdit, Suggestion, SuggestionInput, SuggestionSa
 use model::thread::{Anchor, Thread};
 use platform::clock::fresh_id;
 use sqlx::PgPool;
-use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, block_writes, conflict_code, in_order, invalid_field, wait_for_blocked_queries};
 
 fn new_thread_id() -> ThreadId {
     ThreadId(fresh_id())
@@ -176,7 +176,7 @@ async fn an_edit_for_a_different_edition_is_not_applied(db: PgPool) {
     let mut blocker = world.db.begin().await.unwrap();
     sqlx::query("update suggestions set edition = 2").execute(&mut *blocker).await.unwrap();
     let change = async {
-        testkit::world::wait_for_blocked_queries(&world.db, 1).await;
+        wait_for_blocked_queries(&world.db, 1).await;
         blocker.commit().await.unwrap();
     };
     let (accepted, ()) = tokio::join!(world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }), change);
@@ -184,6 +184,38 @@ async fn an_edit_for_a_different_edition_is_not_applied(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT);
     assert_eq!(suggestion(&world, proposal, id).await.state, SuggestionState::Open);
     world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 2 }).await.unwrap();
+}
+
+#[testkit::test]
+async fn of_an_acceptance_and_a_rejection_at_once_the_later_is_a_conflict(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    let thread = world.suggest(proposal, "twice", "once").await;
+    let accept = || world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 });
+    let reject = || world.service.call(&world.cy, RejectSuggestion { thread, edition: 1, reason: String::new() });
+
+    let blocker = block_writes(&world, "suggestions").await;
+    let accepting = async {
+        wait_for_blocked_queries(&world.db, 1).await;
+        accept().await
+    };
+    // A second acceptance, like a page's list of threads, asks the room for places while the room holds the edit that will be refused.
+    let placing = async {
+        wait_for_blocked_queries(&world.db, 2).await;
+        let mut places = std::pin::pin!(world.service.rooms().resolve(proposal, Vec::new()));
+        assert!(futures::poll!(&mut places).is_pending());
+        blocker.rollback().await.unwrap();
+        places.await
+    };
+    let (rejected, accepted, placed) = tokio::join!(reject(), accepting, placing);
+    assert_eq!(placed.map(|(live, _)| live.text), Ok(TEXT.into()));
+    assert_eq!(rejected, Ok(()));
+    assert_eq!(conflict_code(accepted), "decided");
+
+    world.service.call(&world.bo, ResolveThread { thread, resolved: false }).await.unwrap();
+    let (accepted, rejected) = in_order(&world, block_writes(&world, "suggestions").await, accept(), reject()).await;
+    assert_eq!(accepted, Ok(()));
+    assert_eq!(conflict_code(rejected), "decided");
 }
 
 #[testkit::test]
