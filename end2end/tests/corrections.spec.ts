@@ -9,6 +9,7 @@ test('an imported design opens its PDF, is corrected, and its import is undone',
     { name: '0007-ledger.md', mimeType: 'text/markdown', buffer: Buffer.from('# Ledger\n\nDate: 2018\n\nSee [the paper](raft.pdf).\n') },
     { name: 'raft.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.4\n') },
   ])
+  await page.getByLabel('State for all: No status').selectOption('Accepted')
   await page.getByRole('button', { name: 'Import 1 design' }).click()
   await expect(page.locator('.notice', { hasText: 'The import is finished.' })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/7`)

@@ -88,7 +88,11 @@ test('a folder is corrected and imported with its pictures and links, and a seco
   await expect(page.getByLabel('Date of 0001-queues.md')).toHaveValue('2017-06-30')
   await expect(page.getByRole('table', { name: 'Other files' })).toContainText('template.md')
   await expect(page.getByRole('listitem').filter({ hasText: 'No status' })).toContainText('1 fileGuessed')
+  const question = page.getByText('Were the files without a status decided?')
+  await expect(question).toBeVisible()
+  await expect(page.getByLabel('State of 0003-draft.md')).toHaveValue('proposed')
   await page.getByRole('button', { name: 'Confirm the guess: No status' }).click()
+  await expect(question).toBeHidden()
   await expect(page.getByRole('listitem').filter({ hasText: 'No status' }).getByText('Guessed')).toBeHidden()
   await page.getByRole('button', { name: 'Show 2 files: “publish”' }).click()
   const guesses = page.getByRole('table', { name: 'Designs' }).getByText(/^Guessed/)
@@ -176,11 +180,13 @@ test('Word files, the pages of a Confluence space and Obsidian’s notes become 
   await page.goto(`/teams/${team.slug}/import`)
   const notes = {
     'Depots.md': 'See [[Routes#Tolls]].\n\n:::warning\n![[map.png]]\n:::\n',
-    'Routes.md': 'By road.\n\n## Tolls\n',
+    'Routes.md': 'By road. %%Ask about the budget.%%\n\n## Tolls\n',
     'files/map.png': PICTURE,
   }
   await choose(page, 'Choose a folder', writeFolder(notes))
+  await expect(page.getByText('Remarks that Obsidian hides between %% and %% were left out: line 1.')).toBeVisible()
   await importAll(page, 2)
+  expect(await textOf(page, 'Routes.md')).toBe('By road.\n\n## Tolls\n')
   await page.getByRole('link', { name: 'Depots' }).click()
   await expect(page.locator('.prose .alert img')).toHaveJSProperty('naturalWidth', 120)
   await page.getByRole('link', { name: 'Routes > Tolls' }).click()
@@ -218,7 +224,9 @@ function finished(page: Page): Locator {
   return page.locator('.notice', { hasText: 'The import is finished.' })
 }
 
+/** Imports designs that name no status as accepted. */
 async function importAll(page: Page, designs: number): Promise<void> {
+  await page.getByLabel('State for all: No status').selectOption('Accepted')
   await page.getByRole('button', { name: `Import ${designs} designs` }).click()
   await expect(finished(page)).toContainText(`${designs} designs imported`)
 }

@@ -14,6 +14,7 @@ mod phrases;
 mod preview;
 mod progress;
 mod recognise;
+mod remarks;
 mod send;
 mod source;
 pub mod sync;

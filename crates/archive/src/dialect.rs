@@ -2,6 +2,7 @@
 
 mod callouts;
 mod links;
+mod remarks;
 
 use std::ops::Range;
 
@@ -15,10 +16,10 @@ use crate::names;
 pub const NOT_CONVERTED: &str = "It has callouts or links of Notion, Obsidian or Outline, which will show as they are typed. \
                                  To convert them, import a zip of the folder instead of the checkout.";
 
-const HIDDEN_REMARK: &str = "Obsidian hides the words between %% and %%, but here every reader will see them.";
-
 pub struct Converted {
     pub text: String,
+    /// Whether anything was converted, apart from leaving out remarks.
+    pub has_foreign_markup: bool,
     /// What was converted, and what could not be.
     pub warnings: Vec<String>,
 }
@@ -30,23 +31,34 @@ pub fn convert(path: &str, original: &str, paths: &Paths) -> Option<Converted> {
     if !is_marked || FileKind::of(path) != FileKind::Markdown {
         return None;
     }
-    let plain = original.replace("\r\n", "\n");
-    let mut text = callouts::convert(&plain);
+    let (byte_order_mark, plain) = normalise(original);
+    let remarks = remarks::find(&plain);
+    // Remarks go first, so that nothing in them is linked, uploaded or quoted in a warning.
+    let shown = byte_order_mark.to_owned() + &remarks::remove(&plain, &remarks);
+    let mut text = callouts::convert(&shown);
     if is_notions {
         text = with_listed_properties(&text);
     }
     let (text, mut warnings) = links::convert(path, &text, paths);
-    let is_changed = text != plain;
-    warnings.extend(has_hidden_remark(&text).then(|| HIDDEN_REMARK.to_owned()));
-    if is_changed {
+    let has_foreign_markup = text != shown;
+    if has_foreign_markup {
         warnings.insert(0, "Its callouts, properties or links between pages were converted to standard Markdown.".into());
     }
-    (!warnings.is_empty()).then(|| Converted { text: if is_changed { text } else { original.into() }, warnings })
+    warnings.extend(remarks::warning(&plain, &remarks));
+    let text = if has_foreign_markup || !remarks.is_empty() { text } else { original.into() };
+    (!warnings.is_empty()).then_some(Converted { text, has_foreign_markup, warnings })
 }
 
-fn has_hidden_remark(text: &str) -> bool {
-    let verbatim = Verbatim::of(text);
-    text.match_indices("%%").filter(|(at, _)| !verbatim.contains(*at)).count() > 1
+/// Returns the remarks that Obsidian hides in a Markdown file, each with its marks.
+pub fn hidden_remarks(original: &str) -> Vec<String> {
+    let (_, plain) = normalise(original);
+    remarks::find(&plain).into_iter().map(|remark| plain[remark].to_owned()).collect()
+}
+
+/// Returns a file's byte order mark, if it has one, and the rest with LF line endings.
+fn normalise(original: &str) -> (&str, String) {
+    let rest = original.trim_start_matches('\u{feff}');
+    (&original[..original.len() - rest.len()], rest.replace("\r\n", "\n"))
 }
 
 /// Notion writes a page's properties as the lines of one paragraph under the title.
@@ -63,13 +75,17 @@ fn with_listed_properties(text: &str) -> String {
     blocks.join("\n\n")
 }
 
+/// Returns each of a text's events with its bytes.
+fn parse(text: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
+    Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_MATH | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS).into_offset_iter()
+}
+
 /// The bytes of a text's code, formulas and front matter.
 struct Verbatim(Vec<Range<usize>>);
 
 impl Verbatim {
     fn of(text: &str) -> Self {
-        let options = Options::ENABLE_TABLES | Options::ENABLE_MATH | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
-        let found = Parser::new_ext(text, options).into_offset_iter().filter(|(event, _)| {
+        let found = parse(text).filter(|(event, _)| {
             matches!(
                 event,
                 Event::Code(_) | Event::InlineMath(_) | Event::DisplayMath(_) | Event::Start(Tag::CodeBlock(_) | Tag::MetadataBlock(_))

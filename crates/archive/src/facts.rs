@@ -38,7 +38,7 @@ const MAX_POINTER_BYTES: usize = 400;
 
 /// Like [`describe`], but with the archive's paths it converts another program's Markdown first.
 pub fn describe_converted(path: &str, file: &str, paths: Option<&Paths>) -> Facts {
-    let Some(Converted { text, warnings }) = paths.and_then(|paths| dialect::convert(path, file, paths)) else {
+    let Some(Converted { text, warnings, .. }) = paths.and_then(|paths| dialect::convert(path, file, paths)) else {
         return describe(path, file);
     };
     let facts = describe(path, &text);

@@ -31,6 +31,9 @@ pub use plan::{find_pictures, is_template, link_files, plan, withhold_attachment
 pub use successor::find_successor;
 pub use titles::CUT_TITLE;
 
+/// The status word of a file that names no status.
+pub const NO_STATUS: &str = "none";
+
 /// An archive with more files is refused.
 pub const MAX_ENTRIES: usize = 50_000;
 /// And so is one whose texts and pictures are larger.

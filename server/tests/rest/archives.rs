@@ -174,7 +174,7 @@ async fn zips_from_windows_and_macos_work_and_a_bad_file_stops_no_other(db: PgPo
         (b"adr\\..\\..\\0004-outside.md", b"# Outside"),
     ]);
     laptop.write("windows.zip", &windows);
-    let printed = laptop.run(0, &["import", "payments", "windows.zip", "--yes"]).await;
+    let printed = laptop.run(0, &["import", "payments", "windows.zip", "--yes", "--status", "none=accepted"]).await;
     assert!(printed.contains("U+0000") && printed.contains("Left out: 2."), "{printed}");
     assert_eq!([&world.design("1").await["title"], &world.design("2").await["title"]], ["Café", "Größe"]);
     assert!(world.design("1/decisions/1").await["pictures"]["IMG/A.png"].is_object());
@@ -210,7 +210,7 @@ async fn a_picture_on_another_host_is_fetched_only_when_asked(db: PgPool) {
     tokio::spawn(async move { axum::serve(listener, host).await });
     for (number, option) in [(1, "--json"), (2, "--fetch-pictures")] {
         laptop.write(&format!("old/{number}-a.md"), format!("# A{number}\n\n![A]({address})\n"));
-        laptop.run(0, &["import", "payments", "old", "--yes", option]).await;
+        laptop.run(0, &["import", "payments", "old", "--yes", "--status", "none=accepted", option]).await;
         assert_eq!(world.design(&format!("{number}/decisions/1")).await["pictures"][&address].is_object(), number == 2);
     }
 }

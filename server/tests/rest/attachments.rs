@@ -11,7 +11,7 @@ use crate::common::{TestResponse, picture};
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
-const IMPORT: [&str; 4] = ["import", "payments", "old", "--yes"];
+const IMPORT: [&str; 6] = ["import", "payments", "old", "--yes", "--status", "none=accepted"];
 const TEXT: &str = "\u{feff}# Books\r\n\r\n[The\u{a0}paper](../papers/a%20b.pdf#page=2), <a href='big.png'>large</a> and [a drawing][d].\r\n\r\n[d]: d.svg\r\n";
 
 async fn attachments_on(world: &World, page: &str) -> Vec<String> {

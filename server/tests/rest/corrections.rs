@@ -14,7 +14,7 @@ async fn a_second_import_shows_and_applies_corrections_once(db: PgPool) {
         laptop.write(&format!("old/{number}-x.md"), format!("\u{feff}# Plan\r\n\r\nStatus:\u{a0}{status}\r\n\r\nStep {number}.\r\n"));
     }
     laptop.run(0, &["import", "payments", "old", "--yes"]).await;
-    laptop.write("old/6-x.md", "# Later\n");
+    laptop.write("old/6-x.md", "# Later\n\nStatus: Accepted\n");
     let fixes =
         json!({ "1-x.md": { "title": "Books", "state": "rejected" }, "3-x.md": { "undo": true }, "4-x.md": { "successor": "6-x.md" } });
     laptop.write("fix.json", format!("\u{feff}{fixes}\r\n"));

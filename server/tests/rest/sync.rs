@@ -16,6 +16,7 @@ mod hooks;
 mod identity;
 mod killed;
 mod pictures;
+mod remarks;
 mod restricted;
 mod states;
 mod writers;
@@ -56,7 +57,7 @@ impl Repository {
     }
 
     async fn import(&self, folder: &str) {
-        self.laptop.run(0, &["import", "payments", folder, "--yes", "--token", &self.admin]).await;
+        self.laptop.run(0, &["import", "payments", folder, "--yes", "--status", "none=accepted", "--token", &self.admin]).await;
     }
 
     fn git(&self, arguments: &[&str]) -> String {

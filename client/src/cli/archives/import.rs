@@ -14,6 +14,7 @@ use super::git::Git;
 use super::history::History;
 use super::past::{Authorship, Base, LEFT_OUT, Past, Restricted};
 use super::progress::Progress;
+use super::remarks::{self, HAS_REMARKS};
 use super::send::Sender;
 use super::source::Source;
 use super::{preview, recognise};
@@ -34,6 +35,7 @@ mod statuses;
 const AT_ONCE: usize = 3;
 
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub struct Import {
     /// The team's slug
     #[arg(value_parser = super::team)]
@@ -43,8 +45,8 @@ pub struct Import {
     /// Import without asking
     #[arg(long)]
     yes: bool,
-    /// Set the state of all files that have a status word. The preview lists the words. For example, `publish=accepted` or `none=proposed`.
-    /// Can be repeated
+    /// Set the state of all files that have a status word. The preview lists the words. For example, `publish=accepted`. Files without a
+    /// status have the word `none`, and are proposed by default. Can be repeated
     #[arg(long, value_name = "WORD=STATE", value_parser = statuses::parse)]
     status: Vec<statuses::Answer>,
     /// A JSON file that corrects the preview, such as `{"0012-x.md": {"title": "Ledger", "state": "rejected"}}`
@@ -62,6 +64,9 @@ pub struct Import {
     /// Send this file even though it shares text with a restricted design. Give its path from the repository's root
     #[arg(long, value_name = "PATH")]
     allow_copy: Vec<String>,
+    /// Send a checkout's files even though they have remarks between `%%`, which Obsidian hides and Quorum shows
+    #[arg(long)]
+    allow_remarks: bool,
 }
 
 struct Run<'a> {
@@ -101,7 +106,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let checkout = checkout.as_ref().map(|checkout| (checkout, checkout.past(&source, &rows, &restricted)));
     sender.restricts = import.restricted;
     let mut run = Run { sender, inventory, checkout };
-    run.hold_back(&mut rows, &restricted)?;
+    run.hold_back(&mut rows, &restricted, import.allow_remarks)?;
     if !run.inventory.may_accept && rows.iter().any(|row| row.action == Action::Create) {
         warn("Every design is imported as a proposal. To keep the designs' states, use an admin's token with the scope “admin”.");
     }
@@ -109,7 +114,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let (table, summary) = report(&rows, &corrections);
     if !import.yes && !agrees(&format!("{table}\n{summary}")) {
         let shown = if stdin().is_terminal() { String::new() } else { format!("{table}\n{summary}\n") };
-        let data = json!({ "imported": false, "rows": rows, "corrections": corrections });
+        let data = json!({ "imported": false, "rows": rows, "corrections": corrections, "advice": statuses::advice(&rows) });
         return Ok(Output::new(format!("{shown}Nothing was imported. Add --yes to import."), data));
     }
     let skipped: Vec<String> = corrected.iter().filter(|(_, one)| one.action == Some(Action::Skip)).map(|(path, _)| path.clone()).collect();
@@ -123,15 +128,16 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let ((table, summary), failed) = (report(&rows, &corrections), failed + corrections.refused());
     let table = if import.yes { table + "\n" } else { String::new() };
     let text = format!("{table}{summary}\nThe import is finished: {}/teams/{}", api.server, import.team);
-    let data = json!({ "imported": true, "failed": failed, "rows": rows, "corrections": corrections });
+    let data = json!({ "imported": true, "failed": failed, "rows": rows, "corrections": corrections, "advice": statuses::advice(&rows) });
     Ok(Output::new(text, data).exit(if failed > 0 { Exit::No } else { Exit::Done }))
 }
 
-/// Returns the table and its counts.
+/// Returns the table and its summary.
 fn report(rows: &[Row], corrections: &Corrections) -> (String, String) {
     let table =
         [preview::table(rows), corrections.table(), attachments::table(rows), preview::cut_titles(rows), statuses::table(rows)].concat();
-    (table, [preview::summary(rows), attachments::summary(rows), corrections.summary()].concat())
+    let advice = statuses::advice(rows).map_or_default(|advice| format!("\n{advice}"));
+    (table, [preview::summary(rows), attachments::summary(rows), corrections.summary(), advice].concat())
 }
 
 async fn plan(
@@ -176,8 +182,8 @@ fn agrees(plan: &str) -> bool {
 }
 
 impl Run<'_> {
-    /// Leaves out the files that would show a restricted text to the whole team.
-    fn hold_back(&self, rows: &mut [Row], restricted: &Restricted) -> Result<()> {
+    /// Leaves out the files that would show a restricted text to the whole team, or hidden remarks to their readers.
+    fn hold_back(&self, rows: &mut [Row], restricted: &Restricted, allows_remarks: bool) -> Result<()> {
         if self.sender.restricts {
             archive::withhold_attachments(rows, &self.inventory, true);
         }
@@ -186,10 +192,13 @@ impl Run<'_> {
         for keeps in [false, true] {
             for row in rows.iter_mut().filter(|row| !matches!(row.action, Action::Same | Action::Skip)) {
                 let is_under = |designs: &[String]| row.parent.as_ref().is_some_and(|parent| designs.contains(parent));
-                if keeps != (row.action == Action::Keep) || is_under(&arriving_restricted) {
+                if keeps != (row.action == Action::Keep) {
                     continue;
                 }
+                let known = || self.checkout.as_ref().map_or_default(|(_, past)| past.known_texts(row, &self.base(row)));
                 let why = match (row.action, &self.checkout) {
+                    _ if !allows_remarks && remarks::would_publish(self.sender.source, row, known) => HAS_REMARKS,
+                    _ if is_under(&arriving_restricted) => continue,
                     (Action::Create, _) if self.sender.restricts => {
                         arriving_restricted.push(row.path.clone());
                         continue;
@@ -270,11 +279,12 @@ impl Run<'_> {
         if let Some(design) = row.number.filter(|_| row.moved) {
             self.sender.place(design, &row.path).await?;
         }
+        let past = self.checkout.as_ref().map(|(_, past)| past);
         match (row.action, row.number) {
-            (Action::Create, _) => row.number = Some(self.sender.create(row, commit, &by).await?),
+            (Action::Create, _) => row.number = Some(self.sender.create(row, commit, &by, past).await?),
             (Action::Keep, _) => self.sender.keep(row).await?,
             (Action::Change, Some(number)) => {
-                self.sender.change(number, row, commit, &by, None).await?;
+                self.sender.change(number, row, commit, &by, None, past).await?;
             }
             _ => {}
         }

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::sync::OnceLock;
 
+use archive::descent::file_hash;
 use archive::{AcceptedFile, Action, Row, decode};
 
 use super::git::Git;
@@ -19,6 +20,8 @@ pub use restricted::{LEFT_OUT, Restricted};
 
 /// About two sentences. Fewer shared phrases may be chance.
 const MIN_BORROWED: usize = 30;
+/// Each commit costs a run of git.
+const MAX_COMMITS: usize = 20;
 
 pub struct Past<'a> {
     git: &'a Git,
@@ -63,6 +66,13 @@ impl<'a> Past<'a> {
         Self { git, source, history, due: due.collect(), shared_pictures, phrases: OnceLock::new() }
     }
 
+    /// Returns the hashes of a file's committed texts, starting with the last commit's. They prove which text it was changed from.
+    pub fn committed(&self, row: &Row) -> impl Iterator<Item = String> {
+        let earlier = self.history.of_files(&[&row.path]).into_iter().rev().take(MAX_COMMITS);
+        let earlier = earlier.filter_map(|(commit, names)| self.git.show_text(&commit.id, names[0]?));
+        self.git.show_text("HEAD", self.source.name(&row.path)).into_iter().chain(earlier).map(|text| file_hash(&text))
+    }
+
     fn phrases(&self) -> Result<&Phrases> {
         let read = || Phrases::read(self.git, self.due.iter().flat_map(|path| phrases::of(&self.text(path))));
         self.phrases.get_or_init(read).as_ref().map_err(Clone::clone)
@@ -73,16 +83,22 @@ impl<'a> Past<'a> {
         decode::text(&self.source.read(path).unwrap_or_default()).0
     }
 
-    fn novelty(&self, row: &Row, base: &Base<'_>) -> Novelty {
-        let text = self.text(&row.path);
+    /// Returns the texts that Quorum has of a file already.
+    pub fn known_texts(&self, row: &Row, base: &Base<'_>) -> Vec<String> {
         let show = |commit: &str| self.history.of(row).into_iter().rev().find_map(|(_, name)| self.git.show(commit, name));
         let committed = base.commit.filter(|commit| self.git.has(commit)).and_then(show).map(|bytes| decode::text(&bytes).0);
+        base.texts.iter().map(|text| (*text).to_owned()).chain(committed).collect()
+    }
+
+    fn novelty(&self, row: &Row, base: &Base<'_>) -> Novelty {
+        let text = self.text(&row.path);
+        let known = self.known_texts(row, base);
         let mut new = phrases::of(&text);
         let total = new.len();
-        for phrase in base.texts.iter().copied().chain(committed.as_deref()).flat_map(phrases::of) {
+        for phrase in known.iter().flat_map(|text| phrases::of(text)) {
             new.remove(&phrase);
         }
-        Novelty { text, total, new, has_base: committed.is_some() || !base.texts.is_empty() }
+        Novelty { text, total, new, has_base: !known.is_empty() }
     }
 }
 

@@ -28,7 +28,7 @@ pub struct Source {
     files: Listing,
     names: Paths,
     /// Whether git has the files, which are then taken byte for byte.
-    is_checkout: bool,
+    pub is_checkout: bool,
     /// The folder that has the texts, with its last slash. In a checkout, their pictures may be elsewhere.
     pub scope: String,
     /// Further paths of designs' files, which are read if they are here, and followed through git's history.
@@ -218,7 +218,8 @@ impl Source {
             Some(Ok(bytes)) => {
                 let (text, warning) = decode::text(&bytes);
                 let facts = entry.facts.insert(archive::describe_converted(path, &text, (!self.is_checkout).then_some(&self.names)));
-                let is_foreign = self.is_checkout && dialect::convert(path, &text, &self.names).is_some_and(|other| other.text != text);
+                let is_foreign =
+                    self.is_checkout && dialect::convert(path, &text, &self.names).is_some_and(|other| other.has_foreign_markup);
                 facts.warnings.extend(warning.into_iter().chain(is_foreign.then(|| dialect::NOT_CONVERTED.into())));
                 facts.converted = None;
             }

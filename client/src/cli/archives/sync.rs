@@ -16,9 +16,10 @@ use serde_json::json;
 use self::commit::Committer;
 use self::folders::Folders;
 use super::git::Git;
-use super::past::{Past, Restricted};
+use super::past::{Base, LEFT_OUT, Past, Restricted};
 use super::progress::Progress;
 use super::recognise::{self, Recognised};
+use super::remarks::{self, HAS_REMARKS};
 use super::send::Sender;
 use crate::cli::checkout::Checkout;
 use crate::cli::connection::Connection;
@@ -38,6 +39,7 @@ mod versions;
 mod write;
 
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub struct Syncing {
     /// The folder in the checkout that contains the designs. Default: the folders that an import or an earlier sync used
     path: Option<PathBuf>,
@@ -56,6 +58,9 @@ pub struct Syncing {
     /// Send this file even though it shares text with a restricted design. Give its path from the repository's root
     #[arg(long, value_name = "PATH")]
     allow_copy: Vec<String>,
+    /// Send a checkout's files even though they have remarks between `%%`, which Obsidian hides and Quorum shows
+    #[arg(long)]
+    allow_remarks: bool,
 }
 
 /// What a run did with one file.
@@ -90,6 +95,7 @@ struct Run<'a> {
     head: Option<String>,
     past: Past<'a>,
     restricted: Restricted,
+    allows_remarks: bool,
     uncommitted: HashSet<String>,
     /// The hash of each text in the working tree, by its path.
     hashes: HashMap<String, String>,
@@ -126,6 +132,7 @@ pub async fn run(connection: &Connection, sync: Syncing) -> Result<Output> {
         head: git.head(),
         past: Past::new(&git, &source, &history, rows, |_| true),
         restricted: Restricted::new(&inventory, rows, &sync.allow_copy),
+        allows_remarks: sync.allow_remarks,
         uncommitted: git.uncommitted()?,
         hashes: entries.iter().filter_map(|entry| Some((entry.path.clone(), entry.facts.as_ref()?.text_hash.clone()))).collect(),
         committer: sync.commit.then(|| Committer { git: &git, runs_hooks: !sync.no_hooks, designs: design_files(&inventory, rows, &home) }),
@@ -214,6 +221,19 @@ impl Run<'_> {
         if let Some(first) = plan.strays.first().filter(|_| folders.is_guessed()) {
             warn(&format!("Files such as {first} were left alone. To create designs from new files, run “quorum sync FOLDER”."));
         }
+    }
+
+    /// Returns whether the file must not be sent because it would publish something, and says so.
+    fn holds_back(&mut self, row: &Row, base: &Base<'_>) -> Result<bool> {
+        let why = if self.past.would_leak(row, base, &self.restricted)? {
+            LEFT_OUT
+        } else if !self.allows_remarks && remarks::would_publish(self.sender.source, row, || self.past.known_texts(row, base)) {
+            HAS_REMARKS
+        } else {
+            return Ok(false);
+        };
+        self.note(&row.path, Outcome::Warning, why.into());
+        Ok(true)
     }
 
     fn warn_of_markers(&mut self, row: &Row, base: &str) {

@@ -2,7 +2,7 @@
 
 use crate::ImportState::{self, Accepted, Implemented, Proposed};
 use crate::status::{self, Reading, has_ended};
-use crate::{Facts, notices};
+use crate::{Facts, NO_STATUS, notices};
 
 pub struct Verdict {
     pub state: ImportState,
@@ -45,7 +45,7 @@ pub fn decide(path: &str, stem: &str, facts: &Facts) -> Verdict {
     clues.extend(facts.other_statuses.iter().map(|words| Clue::new("the later words", words)));
     clues.extend(notices::in_name(stem).map(|word| Clue::new("its name's", word)));
     let Some(chosen @ Clue { source, reading }) = clues.get(index) else {
-        return guessed(Accepted, "none", "Guessed: it names no status.");
+        return guessed(Proposed, NO_STATUS, "Guessed: it names no status.");
     };
     let is_field = index == 0 && facts.status.is_some();
     // It gets a word of its own, so that an answer for the unknown word does not accept a draft.

@@ -6,7 +6,7 @@ use model::file_path;
 use model::references::name_key;
 
 use super::Files;
-use crate::{Action, Facts, ImportState, Row, names};
+use crate::{Action, Facts, ImportState, NO_STATUS, Row, names};
 
 /// Sets the successor of each design that names one, or that is superseded and is named by one.
 pub fn link(rows: &mut [Row], facts: &[Facts], files: &Files<'_>) {
@@ -29,7 +29,7 @@ pub fn link(rows: &mut [Row], facts: &[Facts], files: &Files<'_>) {
         for old in facts.replaced.iter().filter_map(|words| find(index, words)) {
             if rows[old].state == ImportState::Superseded {
                 pairs.push((old, index));
-            } else if is_in_effect(&rows[index]) {
+            } else if may_be_in_effect(&rows[index]) {
                 doubts.push((old, rows[index].path.clone()));
             }
         }
@@ -38,7 +38,8 @@ pub fn link(rows: &mut [Row], facts: &[Facts], files: &Files<'_>) {
     }
     for (old, new) in pairs {
         // A draft replaces nothing yet.
-        if rows[old].state == ImportState::Superseded || (is_in_effect(&rows[old]) && rows[new].state != ImportState::Proposed) {
+        let is_draft = rows[new].state == ImportState::Proposed && !may_be_in_effect(&rows[new]);
+        if rows[old].state == ImportState::Superseded || (may_be_in_effect(&rows[old]) && !is_draft) {
             if rows[old].state != ImportState::Superseded {
                 rows[old].status_word = "superseded".into();
                 rows[old].guess = Some(format!("Guessed: it names {} as its successor.", rows[new].path));
@@ -47,14 +48,15 @@ pub fn link(rows: &mut [Row], facts: &[Facts], files: &Files<'_>) {
         }
     }
     for (old, new) in doubts {
-        if is_in_effect(&rows[old]) {
+        if may_be_in_effect(&rows[old]) {
             rows[old].guess.get_or_insert_with(|| format!("Guessed from its status, although “{new}” may have superseded it."));
         }
     }
 }
 
-fn is_in_effect(row: &Row) -> bool {
-    matches!(row.state, ImportState::Accepted | ImportState::Implemented)
+/// A file without a status counts, because one answer can accept all such files, and must not leave a replaced design accepted.
+fn may_be_in_effect(row: &Row) -> bool {
+    matches!(row.state, ImportState::Accepted | ImportState::Implemented) || row.status_word == NO_STATUS
 }
 
 /// Keeps the rows in the order of their paths, except that a superseded design waits for its successor.

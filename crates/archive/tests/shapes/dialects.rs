@@ -50,10 +50,47 @@ fn callouts_become_alerts_and_properties_a_list() {
 }
 
 #[test]
-fn a_remark_that_obsidian_hides_is_named() {
-    let (text, warnings) = converted("One.md", "We ship. %%Or not.%%");
-    assert!(text == "We ship. %%Or not.%%" && warnings[0].contains("every reader will see them"), "{warnings:?}");
-    assert!(converted("One.md", "```mermaid\n%% a\n%% b\n```\n").1.is_empty());
+fn the_remarks_that_obsidian_hides_are_left_out() {
+    for (written, shown) in [
+        ("We ship. %%Or not.%%\n", "We ship.\n"),
+        ("We %%may%% ship%%ped%%. %%a%% %%b%%", "We ship."),
+        ("%%First.%% We ship.\n%%A line.%%\nSoon.\n", "We ship.\nSoon.\n"),
+        ("\u{feff}%%\nDräft\n%%\n\n# Plan\n", "\u{feff}# Plan\n"),
+        ("One.\n\n%%\nAsk Bo.\n\n- [[Gone]] ![](pay.png)\n%%\n\nTwo.\n", "One.\n\nTwo.\n"),
+        ("One. %%Ask Bo.\n\nAnd Cy.%% Two.\n", "One. Two.\n"),
+        ("One.\n\n%%\n```mermaid\n%% why\ngraph\n```\nAsk Bo.\n%%\n\nTwo.\n", "One.\n\nTwo.\n"),
+        ("One.\n\n%% Never closed.\n\nAsk Bo.\n", "One.\n\n"),
+        ("- One\n\n    %%Ask Bo.%%\n- Two\n", "- One\n\n- Two\n"),
+        ("| a | b %%c%% |\n|-|-|\n", "| a | b |\n|-|-|\n"),
+        ("It is US$5 %%really US$3%% now.", "It is US$5 now."),
+        ("%%A ` sign.%% `a` %%Ask Bo.%% `%%b%%`", "`a` `%%b%%`"),
+        ("Up 50%% today.\n\nWe ship. %%Or not.%%", "Up 50%% today.\n\nWe ship."),
+        ("```\n%% a\n```\n%%Ask Bo.%%\n```\n%% b\n```\n", "```\n%% a\n```\n```\n%% b\n```\n"),
+    ] {
+        for written in [written.to_owned(), written.replace('\n', "\r\n")] {
+            let found = convert("One.md", &written, &Paths::new(&[])).unwrap();
+            assert_eq!((&*found.text, found.warnings.len()), (shown, 1), "{written}");
+        }
+    }
+    let found = convert("One.md", "%%a%%\n\n%%\nb\n%%\n", &Paths::new(&[])).unwrap();
+    assert_eq!(found.warnings, ["Remarks that Obsidian hides between %% and %% were left out: line 1 and lines 3 to 5."]);
+}
+
+#[test]
+fn percent_signs_in_code_diagrams_and_formulas_are_no_remark() {
+    for text in [
+        "```mermaid\n%%{init: {}}%%\n%% a\ngraph\n%% b\n```\n",
+        "> ~~~\n> %%time\n> %%bash\n> ~~~\n",
+        "Run\n\n    printf %%a%%\n",
+        "Write `%%a%%`, or `%%` and `%%`.",
+        "Write <code>%%a%%</code>.\n\n<pre class=\"mermaid\">\n%% a\n\n%% b\n</pre>\n",
+        "$$\n%% a\nx\n%% b\n$$\n",
+        "\u{feff}---\nname: '%%a%%'\n---\n",
+        "Write %% for one sign.\n\n```\n%%\n```\n",
+        "Write \\%%a\\%% or %\\%b%\\%.",
+    ] {
+        assert!(convert("One.md", text, &Paths::new(&[])).is_none(), "{text}");
+    }
 }
 
 #[test]

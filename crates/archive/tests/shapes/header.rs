@@ -72,7 +72,7 @@ fn a_list_of_owners_ends_where_its_nesting_ends() {
     let [built, open] =
         ["Implemented", "Not implemented"].map(|status| crate::rows(&[("1-depots.md", &format!("{head}{status}\n"))]).remove(0));
     assert_eq!(built.authors.iter().map(|author| &*author.name).collect::<Vec<_>>(), ["Ada King", "Bo Ek"]);
-    assert_eq!((built.state, open.state), (archive::ImportState::Implemented, archive::ImportState::Accepted));
+    assert_eq!((built.state, open.state), (archive::ImportState::Implemented, Proposed));
 }
 
 #[test]

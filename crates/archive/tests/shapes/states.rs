@@ -54,9 +54,9 @@ fn anything_else_in_a_text_is_a_guess() {
     let cases = [
         ("", Proposed, "empty"),
         (" \n<!-- To do -->\n", Proposed, "empty"),
-        ("# A\n\nNo word of it.", Accepted, "none"),
-        ("# A\n\n```\nstatus: rejected\n```", Accepted, "none"),
-        ("# Draft orders\n\nRejected payments stay.\nThis design is about what gets\nrejected.", Accepted, "none"),
+        ("# A\n\nNo word of it.", Proposed, "none"),
+        ("# A\n\n```\nstatus: rejected\n```", Proposed, "none"),
+        ("# Draft orders\n\nRejected payments stay.\nThis design is about what gets\nrejected.", Proposed, "none"),
         ("# A\n\n**Status:** Acepted", Accepted, "accepted"),
         ("# A\n\nStatus: Not accepted", Proposed, "not accepted"),
         ("# A\n\nStatus: never approved", Proposed, "never approved"),
@@ -106,8 +106,8 @@ fn a_folder_or_a_name_gives_a_guess() {
         ("accepted/a.md", "# A\n\n**DRAFT**", Proposed, "draft"),
         ("proposed/a.md", "# A\n\nStatus: Accepted", Accepted, "accepted"),
         ("draft-a.md", "# A", Proposed, "draft"),
-        ("proposals/rejected-payments/a.md", "# A", Accepted, "none"),
-        ("0012-drafts/README.md", "# A", Accepted, "none"),
+        ("proposals/rejected-payments/a.md", "# A", Proposed, "none"),
+        ("0012-drafts/README.md", "# A", Proposed, "none"),
     ];
     assert_states(&cases, true);
     assert_states(&[("accepted/a.md", "# A\n\nStatus: Implemented", Implemented, "implemented")], false);
@@ -124,4 +124,12 @@ fn a_notice_names_a_successor_and_another_designs_claim_raises_a_doubt() {
     ]);
     assert_eq!((row(&all, "1-a.md").state, row(&all, "1-a.md").successor.as_deref()), (Superseded, Some("3-c.md")));
     assert!(row(&all, "2-b.md").guess.as_ref().unwrap().contains("3-c.md"));
+}
+
+#[test]
+fn a_successor_without_a_status_still_replaces_a_design() {
+    let old = "---\nstatus: accepted\nsuperseded-by: 2-b.md\n---\n# A";
+    for (successor, state) in [("# B", Superseded), ("# B\n\nStatus: Draft", Accepted)] {
+        assert_eq!(row(&rows(&[("1-a.md", old), ("2-b.md", successor)]), "1-a.md").state, state, "{successor}");
+    }
 }

@@ -16,7 +16,7 @@ async fn the_preview_groups_files_by_their_status_word_and_one_option_maps_a_wor
     }
     let import = async |code, options: &[&str]| laptop.run(code, &[&["import", "payments", "old"], options].concat()).await;
     let preview = import(0, &[]).await.split_whitespace().collect::<Vec<_>>().join(" ");
-    for words in ["publish 2 proposed, guessed", "none 1 accepted, guessed", "! Guessed from the folder “withdrawn”.", "--status"] {
+    for words in ["publish 2 proposed, guessed", "none 1 proposed, guessed", "! Guessed from the folder “withdrawn”.", "--status"] {
         assert!(preview.contains(words), "{preview}");
     }
     assert!(import(2, &["--yes", "--status", "pubish=accepted"]).await.contains("empty, none, publish, withdrawn"));
@@ -30,4 +30,27 @@ async fn the_preview_groups_files_by_their_status_word_and_one_option_maps_a_wor
             assert_eq!(world.design(number).await["state"], state, "{number}");
         }
     }
+}
+
+#[testkit::test(slow)]
+async fn a_file_without_a_status_passes_the_gate_only_after_an_answer(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
+    let import = async |options: &[&str]| laptop.run(0, &[&["import", "payments", "old"], options].concat()).await;
+    laptop.write("old/1-a.md", "# A\n\nStatus: Accepted\n");
+    // A script can give this answer whether or not a file needs it.
+    assert!(!import(&["--yes", "--status", "none=accepted"]).await.contains("none=accepted"));
+
+    laptop.write("old/2-b.md", "# B\n\nAn idea.\n");
+    for options in [&[][..], &["--json"], &["--yes"]] {
+        let printed = import(options).await;
+        assert!(printed.contains("--status none=accepted"), "{printed}");
+    }
+    assert_eq!(world.design("2").await["state"], "proposed");
+    laptop.run(1, &["gate", "payments/D-2"]).await;
+
+    import(&["--yes", "--status", "none=accepted"]).await;
+    // A later run without the answer leaves the design as it is.
+    assert!(!import(&["--yes"]).await.contains("none=accepted"));
+    laptop.run(0, &["gate", "payments/D-2"]).await;
 }

@@ -10,7 +10,9 @@ async fn a_design_is_found_by_its_folders_name_and_a_second_import_lists_its_cut
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
     laptop.write("old/0006-x.md", "# PAY6: 64-bit counters\n\nAuthors: Cy <cy@a.org>, Cy <cy@b.org>\n\nThey never wrap.\n");
-    let import = async |options: &[&str]| laptop.run(0, &[&["import", "payments", "old", "--yes"], options].concat()).await;
+    let import = async |options: &[&str]| {
+        laptop.run(0, &[&["import", "payments", "old", "--yes", "--status", "none=accepted"], options].concat()).await
+    };
     laptop.write("fix.json", r#"{"0006-x.md": {"title": "bit counters", "number": 9}}"#);
     assert!(import(&["--corrections", "fix.json"]).await.contains(", by Cy\n"));
 

@@ -18,6 +18,11 @@ const notion = (properties: string, content: string): string =>
 const notionTask = (state: "on" | "off", words: string): string =>
   `<ul class="to-do-list"><li><div class="checkbox checkbox-${state}"></div> <span class="to-do-children-${state === "on" ? "" : "un"}checked">${words}</span></li></ul>`;
 
+test("percent signs in a page do not become a remark of Obsidian's", async () => {
+  const files = await convert({ "Mail.html": "<p>Dear %%name%%, <code>%%code%%</code></p>" });
+  assert.equal(files.get("Mail.md")?.text, "Dear %\\%name%\\%, `%%code%%`\n");
+});
+
 test("a link that names a Confluence page by its id leads to that page, and to its heading", async () => {
   const addresses = [
     "https://fleet.example.org/wiki/spaces/FL/pages/4410092/Depots",

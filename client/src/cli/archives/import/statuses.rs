@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::io::BufRead;
 
-use archive::{Action, ImportState, Row};
+use archive::{Action, ImportState, NO_STATUS, Row};
 use serde_json::json;
 
 use super::super::preview::state_name;
@@ -42,7 +42,7 @@ impl Answer {
 /// Gives each word's new files their state. A word that no file has is refused, because a misspelt one would leave a guess standing.
 pub fn apply(rows: &mut [Row], answers: &[Answer]) -> Result<()> {
     for answer in answers {
-        if !rows.iter().any(|row| answer.is_for(row)) {
+        if answer.word != NO_STATUS && !rows.iter().any(|row| answer.is_for(row)) {
             let words: BTreeSet<&str> = rows.iter().filter(|row| row.number.is_some()).map(|row| row.status_word.as_str()).collect();
             let words = Vec::from_iter(words).join(", ");
             return Err(Error::usage(format!("No file has the status word “{}”. The words are: {words}.", answer.word)));
@@ -61,8 +61,10 @@ pub fn ask(rows: &mut [Row], input: impl BufRead) {
         let Row { status_word, state, path, guess, .. } = group[0];
         let files = model::sentence::join_with_others(vec![path.clone()], group.len() - 1);
         eprintln!("{}", printable(&format!("{files}\n  {}", guess.as_deref().unwrap_or_default())));
+        let which =
+            if status_word == NO_STATUS { "without a status".into() } else { format!("with the status “{}”", printable(status_word)) };
         loop {
-            eprint!("  {STATES}\n  Which state should files with the status “{}” get? [{}] ", printable(status_word), state_name(*state));
+            eprint!("  {STATES}\n  Which state should files {which} get? [{}] ", state_name(*state));
             let Some(line) = lines.next().filter(|line| !line.trim().is_empty()) else { break };
             if let Some(state) = parse_state(&line) {
                 answers.insert(status_word.clone(), state);
@@ -75,6 +77,13 @@ pub fn ask(rows: &mut [Row], input: impl BufRead) {
             (row.state, row.guess) = (*state, None);
         }
     }
+}
+
+/// Says how to accept the new designs that have no status, unless somebody has chosen their state.
+pub fn advice(rows: &[Row]) -> Option<&'static str> {
+    let is_unanswered = |row: &Row| row.action == Action::Create && row.status_word == NO_STATUS && row.guess.is_some();
+    let advice = "Files without a status are imported as proposed. If they were decided, run the import with --status none=accepted.";
+    rows.iter().any(is_unanswered).then_some(advice)
 }
 
 /// Counts the new designs of each word, and the guesses among them.
@@ -109,7 +118,7 @@ fn groups(rows: &[Row]) -> Vec<Vec<&Row>> {
 
 #[cfg(test)]
 mod tests {
-    use archive::ImportState::{Accepted, Implemented, Rejected};
+    use archive::ImportState::{Implemented, Proposed, Rejected};
     use archive::{Entry, Inventory};
 
     #[test]
@@ -119,6 +128,6 @@ mod tests {
         let mut rows = archive::plan(&entries, &Inventory { may_accept: true, ..Inventory::default() }).rows;
         super::ask(&mut rows, &b"y\nImplemented\r\n\ndeferred\n"[..]);
         let found: Vec<_> = rows.iter().map(|row| (row.state, row.guess.is_some())).collect();
-        assert_eq!(found, [(Implemented, false), (Implemented, false), (Accepted, true), (Rejected, false)]);
+        assert_eq!(found, [(Implemented, false), (Implemented, false), (Proposed, true), (Rejected, false)]);
     }
 }

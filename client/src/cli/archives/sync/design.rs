@@ -2,7 +2,7 @@
 
 use archive::{Row, StoredDesign};
 
-use super::super::past::{Base, LEFT_OUT};
+use super::super::past::Base;
 use super::versions::{self, Lineage, Snapshot, Version};
 use super::{Outcome, Run};
 use crate::Result;
@@ -127,11 +127,7 @@ impl Run<'_> {
                 format!("D-{number} has changes from commit {commit}, which this checkout lacks. Run “git pull”, or close the proposal.")
             }
             None if !self.is_committed(row) => "It has changes that are not committed, so it was left alone. Commit them first.".into(),
-            None if self.past.would_leak(row, base, &self.restricted)? => {
-                self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
-                return Ok(false);
-            }
-            None => return Ok(true),
+            None => return Ok(!self.holds_back(row, base)?),
         };
         self.note(&row.path, Outcome::Conflict, reason);
         Ok(false)
@@ -149,7 +145,7 @@ impl Run<'_> {
             (Outcome::Reverted, format!("They would be removed from {name}."))
         } else {
             let by = self.past.authorship(row, &Base { commit: lineage.undone.as_deref(), ..base(design, lineage, versions) })?;
-            match self.sender.change(design.number, row, self.last_commit(row), &by, Some(lineage.held.0)).await {
+            match self.sender.change(design.number, row, self.last_commit(row), &by, Some(lineage.held.0), None).await {
                 Ok(updated) if updated.closed.is_some() => (Outcome::Reverted, format!("{name} is closed.")),
                 Ok(_) => (Outcome::Reverted, format!("They were removed from {name}, which stays open with its other changes.")),
                 Err(error) if matches!(error.status, Some(403 | 409)) => {
@@ -166,7 +162,7 @@ impl Run<'_> {
     async fn propose(&mut self, design: &StoredDesign, row: &Row, lineage: &Lineage, base: &Base<'_>) -> Result<Option<i32>> {
         let (number, held, by) = (design.number, lineage.held.0, self.past.authorship(row, base)?);
         let version = (sent_in(design, lineage).is_none() && held > 0).then_some(held);
-        let updated = self.sender.change(number, row, self.last_commit(row), &by, version).await?;
+        let updated = self.sender.change(number, row, self.last_commit(row), &by, version, Some(&self.past)).await?;
         if let Some(proposal) = updated.proposal {
             self.note(&row.path, Outcome::Proposed, format!("Its changes are in {}", self.to_review(number, proposal)));
         }

@@ -2,7 +2,7 @@
 
 use archive::{ImportState, Row};
 
-use super::super::past::{Base, LEFT_OUT};
+use super::super::past::Base;
 use super::{Outcome, Run};
 use crate::Result;
 
@@ -12,8 +12,7 @@ impl Run<'_> {
             self.note(&row.path, Outcome::Warning, "It becomes a design once it is committed.".into());
             return Ok(());
         }
-        if self.past.would_leak(row, &Base::default(), &self.restricted)? {
-            self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+        if self.holds_back(row, &Base::default())? {
             return Ok(());
         }
         self.warn_of_markers(row, "");
@@ -24,7 +23,7 @@ impl Run<'_> {
         let mut by = self.past.authorship(row, &Base::default())?;
         by.add_addresses(&row.authors);
         let draft = Row { state: ImportState::Proposed, successor: None, ..row.clone() };
-        let number = match self.sender.create(&draft, self.last_commit(row), &by).await {
+        let number = match self.sender.create(&draft, self.last_commit(row), &by, None).await {
             Err(error) if error.code == "restricted-copy" => {
                 self.note(&row.path, Outcome::Warning, format!("It was not sent. {error}"));
                 return Ok(());
@@ -39,8 +38,8 @@ impl Run<'_> {
     pub(super) async fn keep_template(&mut self, row: &Row) -> Result<()> {
         if !self.is_committed(row) {
             self.note(&row.path, Outcome::Warning, "This template is sent once it is committed.".into());
-        } else if self.past.would_leak(row, &Base::default(), &self.restricted)? {
-            self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+        } else if self.holds_back(row, &Base::default())? {
+            return Ok(());
         } else if self.is_dry {
             self.note(&row.path, Outcome::Kept, "It would be sent as a template for new designs.".into());
         } else {

@@ -21,6 +21,9 @@ export function toMarkdown(body: HTMLElement, fields: ReadonlyMap<string, string
 }
 
 function archiveRules(service: TurndownService): void {
+  const escapeMarkup = service.escape;
+  // The import would take the words between two `%%` for a remark of Obsidian's, and leave them out.
+  service.escape = (text) => escapeMarkup(text).replace(/(?<=%)%/g, "\\%");
   service.addRule("link", {
     filter: "a",
     replacement: (text, node) => {

@@ -3,11 +3,16 @@ import { createEl, setAttrs } from "../../../base/dom/dom.ts";
 import { focusInPlace } from "../../../base/viewport/focus.ts";
 import type { Plan, Row } from "../rows.ts";
 import { chooseState, groupByStatus, isGuessed } from "../statuses.ts";
-import { box, button, counted } from "./elements.ts";
+import { box, button, counted, notice } from "./elements.ts";
 import { stateLabel, stateSelect } from "./fields.ts";
 
 /** An archive with free text for a status can have a word for each file, which would push the table out of sight. */
 const GROUPS_SHOWN = 12;
+
+/** The word of the files that name no status. */
+const NO_STATUS = "none";
+
+const QUESTION = "Were the files without a status decided? They arrive as drafts, unless you choose another state for “No status”.";
 
 /** What the groups need from the tables. */
 export interface GroupContext {
@@ -19,7 +24,7 @@ export interface GroupContext {
 
 /** Returns the name of a word's group. */
 export function groupLabel(word: string): string {
-  if (word === "none") return "No status";
+  if (word === NO_STATUS) return "No status";
   return word === "empty" ? "Empty file" : `“${word}”`;
 }
 
@@ -37,7 +42,12 @@ export class StatusGroups {
     const items = [...groups].map(([word, group]) => this.#item(word, group));
     const more = items.splice(GROUPS_SHOWN);
     const hint = `The status that the files name, and the state that it becomes.${this.context.plan.mayAccept ? " A choice here sets it for all of them." : ""}`;
-    this.element.replaceChildren(createEl("h3", "", "States"), createEl("p", "muted", hint), box("ul", "import-groups", ...items));
+    const question = notice("warning", QUESTION);
+    this.#updates.push(() => {
+      question.hidden = !groups.get(NO_STATUS)?.some(isGuessed);
+    });
+    const list = box("ul", "import-groups", ...items);
+    this.element.replaceChildren(createEl("h3", "", "States"), createEl("p", "muted", hint), question, list);
     if (more.length > 0)
       this.element.append(
         box("details", "", createEl("summary", "", counted(more.length, "more word")), box("ul", "import-groups", ...more)),
