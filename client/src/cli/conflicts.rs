@@ -29,7 +29,7 @@ pub fn refuse(checkout: &mut Checkout, link: &mut Link, local: &Files, merged: &
         })
         .unzip();
     let (file, is_behind) = (local.first().display(), link.history.ahead().is_some());
-    let cause = if is_behind { format!("{file} looks like an older copy. ") } else { String::new() };
+    let cause = if is_behind { format!("{file} may be an older copy. ") } else { String::new() };
     let lead = format!("{cause}The same words have changed on the server. Nothing was written.");
     let advice = format!("Write the wording you want, then run “quorum pull {file} --keep mine”. Or use “--keep theirs”.");
     let advice = format!("{advice} Both options apply only to the conflicts above.");

@@ -1,26 +1,30 @@
-//! The texts that a design's files have had, and which of them the files descend from.
+//! The texts that a design's files have had, and which of them is their base.
 //!
-//! Git, or an editor with a stale buffer, can put an older text back. Measured from the newest text, that would look like a deletion of
-//! everything since. So each exchange remembers the files together with their base, and the next one starts from the version that
-//! [`ancestor`] finds.
+//! Git can put an older text back, and a clone lacks what was pushed without a commit. Measured from the newest text, either would look
+//! like a deletion. So a base needs proof. If [`git`] has not written the files since the last exchange, they descend from what that
+//! left. Otherwise [`proof`] looks for a text that the files or one of their commits have been. Files without proof have no base until
+//! a pull gives them one.
 
 use std::path::Path;
 use std::time::Duration;
 
+use archive::descent::file_hash;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use self::git::{Mark, Tracked};
+use self::git::{GitState, Mark, Writes};
+use self::proof::Candidates;
 use super::checkout::Link;
 use super::files::{Files, JoinedText};
+use super::identity::load_texts;
+use crate::api::Api;
 use crate::{Error, Result};
 
-mod adopt;
-mod ancestor;
 mod git;
 mod mistakes;
+mod proof;
 mod resume;
-mod wording;
+mod stale;
 
 /// Every command reads and writes all histories, so they stay small.
 const MAX_VERSIONS: usize = 32;
@@ -33,14 +37,17 @@ const MIN_VERSIONS: usize = 4;
 pub struct History {
     /// Oldest first. The last is how the last exchange left the files.
     versions: Vec<Version>,
+    /// False if an earlier release wrote the versions. That release guessed a clone's first base.
+    is_proven: bool,
     /// The base with everything that was exchanged, while the files lack some of it.
     ahead: Option<String>,
     /// Git's state at the last exchange.
     mark: Option<Mark>,
     /// Git writes a file by creating a new one, so the same times prove that git has not written the files since the last exchange.
     creation_times: Option<Vec<Duration>>,
-    /// The commit that was checked out at the first exchange. A branch that forked earlier has an older text than any version.
-    first_commit: Option<String>,
+    /// The files as the last commit had them when this command read them.
+    #[serde(skip)]
+    committed: Option<JoinedText>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -48,73 +55,117 @@ struct Version {
     files: JoinedText,
     /// The text that the files and the server's text both descend from, if it is not the files' own.
     base: Option<String>,
-    /// Grows with each pull that brings changes. Two versions with the same count differ only by this checkout's own edits.
-    pulls: u32,
     proposal: Option<Uuid>,
+    #[serde(default)]
+    parent: Option<Parent>,
+}
+
+/// The version that another was changed from.
+#[derive(Clone, Serialize, Deserialize)]
+struct Parent {
+    hash: String,
+    /// Whether a pull made the change.
+    is_pull: bool,
 }
 
 impl Version {
-    fn new(files: JoinedText, base: &str, pulls: u32, proposal: Option<Uuid>) -> Self {
-        Self { base: (files.text != base).then(|| base.to_owned()), files, pulls, proposal }
-    }
-
-    /// A text that is older than the first exchange.
-    fn earlier(files: JoinedText) -> Self {
-        Self { files, base: None, pulls: 0, proposal: None }
+    fn new(files: JoinedText, base: &str, proposal: Option<Uuid>) -> Self {
+        Self { base: (files.text != base).then(|| base.to_owned()), files, proposal, parent: None }
     }
 
     fn base(&self) -> &str {
         self.base.as_deref().unwrap_or(&self.files.text)
     }
+
+    fn hash(&self) -> String {
+        file_hash(&self.files.text)
+    }
+}
+
+pub struct Traced {
+    pub files: Files,
+    /// Without proof the link's base is only the last text that it knows, and nothing may be merged from that.
+    pub is_proven: bool,
+    /// The refusal of files that look like a mistake, after which the link must not be stored.
+    pub mistake: Option<Error>,
 }
 
 impl Link {
-    /// Reads the files, and sets the base to the text that they descend from. With `is_forced` that is the newest.
-    /// Also returns the refusal of files that look like a mistake, after which the link must not be stored.
-    pub fn trace(&mut self, root: &Path, is_forced: bool) -> Result<(Files, Option<Error>)> {
-        let local = Files::read(root, &self.files, &self.base)?;
-        let (files, creation_times, proposal) = (local.joined(), local.creation_times(), self.proposal.map(|proposal| proposal.id));
-        let (history, tracked) = (&mut self.history, Tracked::open(root, &self.files));
-        if history.versions.is_empty() {
-            history.versions.push(Version::new(JoinedText::whole(&self.base), &self.base, 1, proposal));
+    /// Reads the files, and sets the base to the text that they provably descend from. With `is_forced` the newest takes its place.
+    pub async fn trace(&mut self, api: &Api, root: &Path, is_forced: bool) -> Result<Traced> {
+        if !self.history.is_proven && self.published.is_empty() {
+            self.history = History::default();
         }
-        let traces = tracked.as_ref().zip(history.mark.as_ref()).and_then(|(tracked, mark)| tracked.since(mark, &files));
-        if let Some(fork) = traces.as_ref().zip(history.first_commit.as_ref()).and_then(|(traces, first)| traces.fork(first)) {
-            history.add_earlier(fork);
-        }
-        let writes = traces.as_ref().filter(|_| creation_times.is_none() || creation_times != history.creation_times);
-        let newest = history.ahead.take().unwrap_or_else(|| self.base.clone());
-        let found = ancestor::find(&history.versions, &newest, &files, writes).clone();
+        let (local, git) = (Files::read(root, &self.files, &self.base)?, GitState::read(root, &self.files)?);
+        let (files, mut newest) = (local.joined(), self.history.ahead.as_ref().unwrap_or(&self.base).clone());
+        let found = match self.history.writes(&git, &local) {
+            Writes::None => self.history.versions.last().cloned(),
+            writes => {
+                let mut known = load_texts(api, &self.place()).await?;
+                known.retain(|known| known.proposal.is_none() || known.proposal == self.proposal_id());
+                let candidates = Candidates::new(&self.history.versions, &known, &files, [&newest, &self.base]);
+                let proof = candidates.prove(root, &self.files, &git, &writes)?;
+                if let Some(proof) = proof.as_ref().filter(|proof| proof.is_new) {
+                    proof.version.base().clone_into(&mut newest);
+                }
+                proof.map(|proof| proof.version)
+            }
+        };
+        let Some(found) = found else {
+            let last = self.history.last().cloned().unwrap_or_else(|| JoinedText::whole(&self.base));
+            return Ok(Traced { files: local, is_proven: false, mistake: mistakes::find(&last, &files).filter(|_| !is_forced) });
+        };
+        let found = stale::find(&self.history.versions, &found, &files).cloned().unwrap_or(found);
         let mistake = mistakes::find(&found.files, &files).filter(|_| !is_forced);
-        if let Some(tracked) = &tracked {
-            history.add_staged(tracked, &newest, &files, traces.as_ref());
-        }
-        let (base, pulls) = if is_forced { (newest.as_str(), history.pulls()) } else { (found.base(), found.pulls) };
-        history.add(Version::new(files, base, pulls, proposal));
+        let (base, parent) = (if is_forced { &newest } else { found.base() }, Parent { hash: found.hash(), is_pull: false });
+        Ok(Traced { files: self.set_base(root, &local, git, [base, &newest], Some(parent))?, is_proven: true, mistake })
+    }
+
+    /// Reads the files, and makes `base` their base. `newest` is the server's text.
+    pub fn establish(&mut self, root: &Path, base: &str, newest: &str) -> Result<Files> {
+        let local = Files::read(root, &self.files, base)?;
+        self.set_base(root, &local, GitState::read(root, &self.files)?, [base, newest], None)
+    }
+
+    fn set_base(&mut self, root: &Path, local: &Files, git: GitState, [base, newest]: [&str; 2], parent: Option<Parent>) -> Result<Files> {
+        let version = Version { parent, ..Version::new(local.joined(), base, self.proposal_id()) };
+        let history = &mut self.history;
+        history.add(version);
+        history.ahead = (newest != base).then(|| newest.to_owned());
+        history.mark = Some(git.mark);
+        history.committed = git.committed;
+        history.creation_times = local.creation_times();
         base.clone_into(&mut self.base);
-        history.ahead = Some(newest).filter(|newest| *newest != self.base);
-        history.first_commit = history.first_commit.take().or_else(|| tracked.as_ref()?.head());
-        (history.mark, history.creation_times) = (tracked.map(|tracked| tracked.mark), creation_times);
         // Read again, because the last line end follows the base.
-        Ok((Files::read(root, &self.files, &self.base)?, mistake))
+        Files::read(root, &self.files, base)
     }
 
     /// Records that the server has received `files`.
     pub fn pushed(&mut self, files: JoinedText) {
-        let history = &mut self.history;
-        let ahead = history.ahead.take().map(|ahead| render::merge_texts(&self.base, &files.text, &ahead).text);
-        history.ahead = ahead.filter(|ahead| *ahead != files.text);
+        let ahead = self.history.ahead.take().map(|ahead| render::merge_texts(&self.base, &files.text, &ahead).text);
+        self.history.ahead = ahead.filter(|ahead| *ahead != files.text);
         self.base.clone_from(&files.text);
-        let pulls = history.versions.last().map_or(0, |last| last.pulls);
-        history.add(Version::new(files, &self.base, pulls, self.proposal.map(|proposal| proposal.id)));
+        self.history.add(Version::new(files, &self.base, self.proposal_id()));
     }
 
     /// Records that `theirs` was merged into `files`.
     pub fn pulled(&mut self, files: &Files, theirs: String) {
-        let pulls = self.history.pulls() + u32::from(theirs != self.base);
-        self.history.add(Version::new(files.joined(), &theirs, pulls, self.proposal.map(|proposal| proposal.id)));
+        let parent = self.history.versions.last().map(|last| Parent { hash: last.hash(), is_pull: true });
+        self.history.add(Version { parent, ..Version::new(files.joined(), &theirs, self.proposal_id()) });
         self.history.creation_times = files.creation_times();
         (self.base, self.history.ahead) = (theirs, None);
+    }
+
+    /// Records the committed files as a base, and returns their hash. They are none while the files have changes to push.
+    pub fn record_commit(&mut self) -> Option<String> {
+        let (proposal, versions) = (self.proposal_id(), &mut self.history.versions);
+        let last = versions.last().filter(|last| last.base().trim_end() == last.files.text.trim_end())?;
+        let committed = self.history.committed.as_ref().filter(|committed| mistakes::find(committed, &last.files).is_none())?;
+        let hash = file_hash(&committed.text);
+        if !versions.iter().any(|version| version.hash() == hash) {
+            versions.insert(versions.len() - 1, Version::new(committed.clone(), &committed.text, proposal));
+        }
+        Some(hash)
     }
 
     /// Leaves the proposal, whose changes count as the files' own from now on. `accepted` is the text that it would have changed.
@@ -124,6 +175,10 @@ impl Link {
             (version.base, version.proposal) = (Some(accepted.clone()), None);
         }
         (self.base, self.history.ahead) = (accepted, None);
+    }
+
+    fn proposal_id(&self) -> Option<Uuid> {
+        self.proposal.map(|proposal| proposal.id)
     }
 }
 
@@ -144,46 +199,25 @@ impl History {
         }
     }
 
-    fn pulls(&self) -> u32 {
-        self.versions.iter().map(|version| version.pulls).max().unwrap_or_default()
-    }
-
-    fn has(&self, files: &JoinedText) -> bool {
-        self.versions.iter().any(|version| version.files.text == files.text)
+    fn writes(&self, git: &GitState, local: &Files) -> Writes {
+        let Some(last) = self.last() else { return Writes::Any };
+        let is_same_file = self.creation_times.is_some() && self.creation_times == local.creation_times();
+        if is_same_file || last.text == local.text { Writes::None } else { git.since(&self.mark.clone().unwrap_or_default()) }
     }
 
     /// The first version is never dropped: merging from too old a text can raise a conflict, but loses nothing.
     fn add(&mut self, mut version: Version) {
         if let Some(same) = self.versions.iter().position(|other| other.files.text == version.files.text) {
-            version.files.adopt_parts(self.versions.remove(same).files);
+            let (same, hash) = (self.versions.remove(same), version.hash());
+            version.parent = version.parent.filter(|parent| parent.hash != hash).or(same.parent);
+            version.files.adopt_parts(same.files);
         }
         self.versions.push(version);
+        self.is_proven = true;
         let size = |version: &Version| version.files.text.len() + version.base.as_ref().map_or(0, String::len);
         let is_large = |versions: &[Version]| versions.len() > MIN_VERSIONS && versions.iter().map(size).sum::<usize>() > MAX_BYTES;
         while self.versions.len() > MAX_VERSIONS || is_large(&self.versions) {
             self.versions.remove(1);
-        }
-    }
-
-    fn add_earlier(&mut self, files: JoinedText) {
-        if !self.has(&files) && self.versions.iter().any(|version| wording::is_related(&files.text, &version.files.text)) {
-            self.versions.insert(0, Version::earlier(files));
-        }
-    }
-
-    /// Remembers the text that `git restore` would bring back, if it was never exchanged.
-    fn add_staged(&mut self, tracked: &Tracked<'_>, exchanged: &str, files: &JoinedText, traces: Option<&git::Traces<'_>>) {
-        let is_new = self.mark.is_none() || traces.is_some();
-        let Some(staged) = is_new.then(|| tracked.staged()).flatten().filter(|staged| staged.text != files.text && !self.has(staged))
-        else {
-            return;
-        };
-        if self.mark.is_none() {
-            return self.add_earlier(staged);
-        }
-        let found = ancestor::find(&self.versions, exchanged, &staged, traces);
-        if mistakes::find(&found.files, &staged).is_none() {
-            self.add(Version::new(staged, found.base(), found.pulls, found.proposal));
         }
     }
 }

@@ -156,7 +156,7 @@ pub async fn load_texts(api: &Api, place: &DesignRef) -> Result<Vec<ExchangedTex
         _ => {
             let (text, proposal) = api.find_text(place, None).await?;
             let (proposal, number) = proposal.map(|proposal| (proposal.id, proposal.number)).unzip();
-            Ok(vec![ExchangedText { text, pictures: Vec::new(), proposal, number }])
+            Ok(vec![ExchangedText { text, proposal, number, ..ExchangedText::default() }])
         }
     }
 }

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use archive::descent::common_text;
 use clap::{Args, ValueEnum};
 use model::text_edit::match_last_line_end;
 use serde_json::json;
@@ -10,6 +11,7 @@ use serde_json::json;
 use super::checkout::{Checkout, Link};
 use super::connection::Connection;
 use super::files::{Files, LinkedFile};
+use super::history::Traced;
 use super::identity::{self, site};
 use super::output::Output;
 use super::{conflicts, pictures};
@@ -51,9 +53,13 @@ pub async fn run(connection: &Connection, Pull { file, from, keep, force }: Pull
     link.confirm(&api).await?;
     let (theirs, proposal) = fetch(&api, &link).await?;
     let is_restored = !file.exists() && deleted::restore(&checkout, &link)?;
-    let (local, mistake) = link.trace(&checkout.root, force)?;
+    let Traced { files: mut local, is_proven, mistake } = link.trace(&api, &checkout.root, force).await?;
     if let Some(mistake) = mistake {
         return if theirs == link.base { Ok(describe(&link, false, true, false)) } else { Err(mistake) };
+    }
+    if !is_proven {
+        let base = if force { theirs.clone() } else { common_text(&local.text, &theirs) };
+        local = link.establish(&checkout.root, &base, &theirs)?;
     }
     let mut merged = render::merge_texts(&link.base, &local.text, &theirs);
     if !merged.conflicts.is_empty() && (keep.is_none() || !conflicts::were_shown(&link, &merged)) {
@@ -96,12 +102,11 @@ async fn start(connection: &Connection, checkout: &mut Checkout, file: &Path, na
         create().map_err(|error| Error::writing(file, error))?;
         io::replace(&location, base.as_bytes())?;
     } else if match_last_line_end(io::read_text(file)?.text, &base) != base {
-        let advice =
-            format!("Pull into a new file, or propose this one with “quorum push {} --design D-{}”.", file.display(), place.design);
+        let advice = format!("Pull into a new file, or link this one with “quorum push {} --design D-{}”.", file.display(), place.design);
         return Err(Error::new("file", format!("{} differs from {name}, and was not changed. {advice}", file.display())));
     }
-    let mut link = Link::new(&api, vec![LinkedFile::new(path)], place, proposal, base);
-    let files = link.trace(&checkout.root, true)?.0.joined();
+    let mut link = Link::new(&api, vec![LinkedFile::new(path)], place, proposal, base.clone());
+    let files = link.establish(&checkout.root, &base, &base)?.joined();
     if pictures::has_unpushed(&link, &checkout.root, &files) {
         let known = identity::load_texts(&api, &link.place()).await?;
         pictures::recognise(&mut link, &checkout.root, &files, &known);

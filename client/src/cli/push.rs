@@ -3,6 +3,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 
+use archive::descent::only_adds;
 use clap::Args;
 use serde_json::json;
 
@@ -12,14 +13,15 @@ use self::proposal::{leave_closed_proposal, open_proposal, propose, retitle};
 use super::checkout::{Checkout, Link};
 use super::connection::Connection;
 use super::files::{Files, LinkedFile};
+use super::history::Traced;
 use super::identity::{self, site};
 use super::output::Output;
 use super::pictures::{self, LocalPicture};
-use super::{conflicts, markers};
+use super::{conflicts, markers, pull};
 use crate::api::answers::{Design, ProposalRef};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
-use crate::name::{DesignName, Name, TextName, slug};
+use crate::name::{DesignName, Name, slug};
 use crate::{Error, Result};
 
 mod changes;
@@ -49,8 +51,8 @@ pub struct Push {
     why: String,
     #[command(flatten)]
     start: Start,
-    /// Treat any text that is missing from the file as deleted on purpose, even if the file is empty, unrelated or an older copy. Also push
-    /// a file that contains git conflict markers
+    /// Treat any text that is missing from the file as deleted on purpose, even if the file is empty, unrelated, an older copy or of unknown
+    /// origin. Also push a file that contains git conflict markers
     #[arg(long)]
     force: bool,
 }
@@ -68,9 +70,7 @@ pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
         name.design != DesignName::Number(link.design) || name.team.as_ref().is_some_and(|team| *team != link.team)
     };
     let (api, link) = match (&push.design, known) {
-        (Some(name), known) if known.as_ref().is_none_or(|link| is_other(name, link)) => {
-            adopt(connection, &checkout, name, files, push.force).await?
-        }
+        (Some(name), known) if known.as_ref().is_none_or(|link| is_other(name, link)) => adopt(connection, &checkout, name, files).await?,
         (_, Some(link)) => (link.connect(connection)?, link),
         (_, None) => return create(connection, &mut checkout, &push, files).await,
     };
@@ -96,8 +96,16 @@ async fn update(api: &Api, checkout: &mut Checkout, mut link: Link, push: &Push,
     if push.design.is_some() {
         leave_closed_proposal(api, &mut link).await?;
     }
-    let (local, mistake) = link.trace(&checkout.root, push.force)?;
+    let Traced { files: mut local, is_proven, mistake } = link.trace(api, &checkout.root, push.force).await?;
     mistake.map_or(Ok(()), Err)?;
+    if !is_proven {
+        let theirs = pull::fetch(api, &link).await?.0;
+        if !push.force && !only_adds(&theirs, &local.text) {
+            checkout.remember(&link)?;
+            return Ok(changes::refuse_unproven(&link, &local, &theirs));
+        }
+        local = link.establish(&checkout.root, &theirs, &theirs)?;
+    }
     check_markers(&local, &link.base, push.force)?;
     let pictures = pictures::changed(&link, pictures::find(&checkout.root, &local.joined())?, push.force);
     if local.text == link.base {
@@ -165,8 +173,7 @@ async fn finish(
 async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, files: Vec<LinkedFile>) -> Result<Output> {
     let (api, local) = (connection.open(None, push.team.as_deref())?, Files::read(&checkout.root, &files, "")?);
     check_markers(&local, "", push.force)?;
-    let joined = local.joined();
-    let (team, pictures, text) = (api.team(push.team.as_deref()).await?, pictures::find(&checkout.root, &joined)?, joined.text.clone());
+    let (team, pictures, text) = (api.team(push.team.as_deref()).await?, pictures::find(&checkout.root, &local.joined())?, local.text);
     let stem = || files[0].path.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     let title = push.title.clone().or_else(|| render::proposed_title(&text)).or_else(stem);
     let key = key(&(checkout.root.join(&files[0].path), &team, &title, &text)) + if push.start.restricted { "-restricted" } else { "" };
@@ -177,9 +184,8 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
         warn(warning);
     }
     let changes = Changes { diff: render::unified_diff("", &text), is_new: true, ..Changes::default() };
-    let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text);
-    link.pushed(joined);
-    link.trace(&checkout.root, true)?;
+    let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text.clone());
+    link.establish(&checkout.root, &text, &text)?;
     if push.start.restricted {
         // During an upgrade, an older process may have taken the request.
         checkout.remember(&link)?;
@@ -208,34 +214,19 @@ async fn require_restricted(api: &Api, link: &Link, outcome: &str) -> Result<()>
     Err(Error::new("not-restricted", format!("D-{} is not restricted. {outcome} {advice}", link.design)))
 }
 
-/// Links files to a design, as if they had been pulled from it and changed since.
-async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files: Vec<LinkedFile>, is_forced: bool) -> Result<(Api, Link)> {
+/// Links files to a design's draft, or to its accepted text.
+async fn adopt(connection: &Connection, checkout: &Checkout, name: &Name, files: Vec<LinkedFile>) -> Result<(Api, Link)> {
     if name.part.is_some() {
         return Err(Error::usage(format!("--design takes a design. To work on {name}, run “quorum pull FILE --from {name}”.")));
     }
     let api = connection.open(None, name.team.as_deref())?;
     let mut link = Link::new(&api, files, api.place(name).await?, None, String::new());
-    let place = link.place();
-    match api.accepted_text(&place).await {
-        Err(error) if error.code == "not-accepted-yet" => {
-            link.resume(&api, &checkout.root, &identity::load_texts(&api, &place).await?).await?;
-        }
-        accepted => {
-            link.base = accepted?;
-            if !is_forced {
-                link.adopt(&checkout.root, &identity::load_texts(&api, &place).await?, &earlier_versions(&api, &place).await?)?;
-            }
-        }
+    let mut known = identity::load_texts(&api, &link.place()).await?;
+    if known.iter().any(|known| known.proposal.is_none()) {
+        known.retain(|known| known.proposal.is_none());
     }
+    link.resume(&checkout.root, &known)?;
     Ok((api, link))
-}
-
-async fn earlier_versions(api: &Api, place: &DesignRef) -> Result<Vec<String>> {
-    let mut texts = Vec::new();
-    for version in 1..api.get::<Design>(&place.path()).await?.version {
-        texts.push(api.find_text(place, Some(TextName::Version(version))).await?.0);
-    }
-    Ok(texts)
 }
 
 /// The title is part of a push's key.

@@ -4,12 +4,14 @@ use std::cell::RefCell;
 use std::io::IsTerminal;
 use std::time::Duration;
 
+use archive::descent::only_adds;
 use clap::{Args, ValueEnum};
 use serde_json::json;
 use tokio::time::timeout;
 use uuid::Uuid;
 
 use super::connection::Connection;
+use super::history::Traced;
 use super::output::{Exit, Output};
 use super::pictures;
 use super::pull::{Side, fetch};
@@ -150,9 +152,10 @@ pub async fn status(connection: &Connection, Status { subject }: Status) -> Resu
     }
     if let Some((_, mut link)) = local {
         let root = subject.checkout()?.root;
-        let (files, mistake) = link.trace(&root, false)?;
+        let Traced { files, is_proven, mistake } = link.trace(&subject.api, &root, false).await?;
         let unpushed = files.text != link.base || pictures::has_unpushed(&link, &root, &files.joined());
-        let unpulled = fetch(&subject.api, &link).await?.0 != link.base;
+        let theirs = fetch(&subject.api, &link).await?.0;
+        let unpulled = if is_proven { theirs != link.base } else { !only_adds(&theirs, &files.text) };
         lines.extend(mistake.map(|mistake| mistake.detail).or_else(|| unpushed.then(|| "You have changes to push.".into())));
         lines.extend(unpulled.then(|| "There are changes to pull.".into()));
         (data["unpushed"], data["unpulled"]) = (json!(unpushed), json!(unpulled));

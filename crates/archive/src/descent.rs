@@ -1,20 +1,21 @@
 //! Whether a file descends from a text, and from which of several.
+//!
+//! Merging from too new a base removes words that the file never had. So only exact comparisons choose a base. Resemblance only tells
+//! which design or proposal a file belongs to.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::ops::Range;
+
+use render::{changed_lines, merge_texts};
+
+use crate::export;
 
 /// The hash of three words in a row. Formatters, line ends and moved paragraphs leave nearly all phrases as they are.
 pub type Phrase = u64;
 
 /// From here on come the scripts of East Asia, which put no spaces between words.
 const FIRST_IDEOGRAPH: char = '\u{2e80}';
-/// Two passages that meet make two new phrases. A longer run has a word of its own.
-pub const SEAM: usize = 2;
-/// Too new a base removes other people's words, while too old a base at worst raises a conflict.
-const LOSS_WEIGHT: usize = 32;
-
-/// Up to this many words, in whose place a file has new ones, were reworded and not lost.
-const MAX_REWORDED: usize = 12;
 
 pub fn phrases(text: &str) -> Vec<Phrase> {
     let runs = text.split(|character: char| !character.is_alphanumeric());
@@ -37,80 +38,103 @@ pub fn share(part: &str, whole: &str) -> usize {
 }
 
 /// Returns whether a file has at least half of what changed from `old` to `new`.
-pub fn has_changes(old: &str, new: &str, file: &str) -> bool {
+pub fn has_most_changes(old: &str, new: &str, file: &str) -> bool {
     let [old, new, file] = [old, new, file].map(|text| phrases(text).into_iter().collect::<HashSet<_>>());
     let changed = || old.symmetric_difference(&new);
     2 * changed().filter(|phrase| file.contains(phrase) == new.contains(phrase)).count() >= changed().count()
 }
 
-/// Returns the index of the text that a file was most likely changed from. `texts` start with the oldest.
-pub fn nearest<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str) -> Option<usize> {
-    nearest_with_past(texts, file, &[])
+/// Identifies a text, whatever it ends with, and whether or not `sync` has given its uploaded pictures relative addresses.
+pub fn file_hash(text: &str) -> String {
+    crate::hash(export::as_stored(text, |_| true).trim_end())
 }
 
-/// Like [`nearest`], for a file whose earlier texts are known. The author can only have deleted or reworded words that the file once had.
-pub fn nearest_with_past<'a>(texts: impl IntoIterator<Item = &'a String>, file: &str, past: &[String]) -> Option<usize> {
-    let (own, lines) = (phrases(file), file.lines().collect::<HashSet<_>>());
-    let seen: Vec<Phrase> = past.iter().flat_map(|text| phrases(text)).chain(own.iter().copied()).collect();
-    let texts: Vec<(&String, Vec<Phrase>)> = texts.into_iter().map(|text| (text, phrases(text))).collect();
-    let before_new_words: HashSet<_> =
-        gaps(&own, texts.iter().flat_map(|(_, phrases)| phrases)).into_iter().map(|(before, _)| before).collect();
-    let loss = |(before, words): (Option<Phrase>, usize)| {
-        let is_reworded = words <= MAX_REWORDED && before_new_words.contains(&before);
-        if is_reworded { words } else { LOSS_WEIGHT * words }
+/// Returns the index of the base to merge a file from. `texts` start with the oldest, and the file is known to descend from the `proven`.
+///
+/// A later text is a closer base if the file has all of its changes. Without proof, only a text that the file has whole can be one.
+pub fn find_base(texts: &[&str], proven: Option<usize>, file: &str) -> Option<usize> {
+    let Some(proven) = proven else { return texts.iter().rposition(|text| !text.trim().is_empty() && only_adds(text, file)) };
+    let has_all_changes = |later: &usize| {
+        let (old, new) = (texts[proven], texts[*later]);
+        let is_unchanged = |merged: render::MergedText| merged.conflicts.is_empty() && merged.text == file;
+        keeps_new_line(old, new, file) && is_unchanged(merge_texts(old, file, new))
     };
-    let distance = |index: &usize| {
-        let (text, other) = &texts[*index];
-        let words: usize = gaps(other, &own).into_iter().map(loss).chain(gaps(&own, other).into_iter().map(|(_, words)| words)).sum();
-        let unseen_words: usize = if past.is_empty() { 0 } else { gaps(other, &seen).into_iter().map(loss).sum() };
-        // The lines decide between texts that differ only in punctuation.
-        (*text != file, unseen_words, words, text.lines().filter(|line| !lines.contains(line)).count())
-    };
-    (0..texts.len()).min_by_key(distance)
+    (proven + 1..texts.len()).rfind(has_all_changes).or(Some(proven))
 }
 
-/// Returns, for each passage that the `others` lack, the phrase before it and the number of its words.
-fn gaps<'a>(own: &[Phrase], others: impl IntoIterator<Item = &'a Phrase>) -> Vec<(Option<Phrase>, usize)> {
-    let others: HashSet<&Phrase> = others.into_iter().collect();
-    let before = [None].into_iter().chain(own.iter().filter(|phrase| others.contains(phrase)).copied().map(Some));
-    before
-        .zip(own.split(|phrase| others.contains(phrase)).map(|run| run.len().saturating_sub(SEAM)))
-        .filter(|(_, words)| *words > 0)
-        .collect()
+/// Returns whether a file lacks what changed from `old` to `new`: it has none of the new lines, and has not just reworded them.
+pub fn lacks_changes(old: &str, new: &str, file: &str) -> bool {
+    !keeps_new_line(old, new, file) && merge_texts(old, file, new).text.trim_end() != file.trim_end()
+}
+
+fn keeps_new_line(old: &str, new: &str, file: &str) -> bool {
+    let gone: Vec<Range<usize>> = changed_lines(new, file).into_iter().map(|hunk| hunk.old).collect();
+    let is_gone = |byte: usize| gone.get(gone.partition_point(|range| range.end <= byte)).is_some_and(|range| range.contains(&byte));
+    let mut added = changed_lines(old, new).into_iter().flat_map(|hunk| hunk.new);
+    added.any(|byte| !new.as_bytes()[byte].is_ascii_whitespace() && !is_gone(byte))
+}
+
+/// Returns whether `new` has every line of `old` in order, at most with further words in it.
+pub fn only_adds(old: &str, new: &str) -> bool {
+    let extends = |old: &str, new: &str| {
+        let mut words = new.split_whitespace();
+        old.split_whitespace().all(|word| words.any(|other| other == word))
+    };
+    let mut lines = new.lines();
+    old.lines().filter(|line| !line.trim().is_empty()).all(|line| lines.any(|other| extends(line, other)))
+}
+
+/// Returns what two texts share. From this base each of them has only added, so merging them removes nothing.
+pub fn common_text(one: &str, other: &str) -> String {
+    let (mut common, mut at) = (String::new(), 0);
+    for hunk in changed_lines(one, other) {
+        let sides = [&one[hunk.old.clone()], &other[hunk.new]];
+        let shorter = [sides, [sides[1], sides[0]]].into_iter().find(|[short, long]| only_adds(short, long));
+        common.push_str(&one[at..hunk.old.start]);
+        match shorter {
+            Some([short, _]) => common.push_str(short),
+            None => common.extend(sides[0].lines().zip(sides[1].lines()).filter_map(common_words)),
+        }
+        at = hunk.old.end;
+    }
+    common + &one[at..]
+}
+
+/// Returns the words that two wordings of a line share, so that a merge reports a conflict and does not keep both.
+fn common_words((one, other): (&str, &str)) -> Option<String> {
+    let [one, other] = [one, other].map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let others: HashSet<&str> = other.iter().copied().collect();
+    let shared: Vec<&str> = one.iter().copied().filter(|word| others.contains(word)).collect();
+    let is_reworded = shared.len() < one.len().min(other.len()) && 2 * shared.len() > one.len().max(other.len());
+    is_reworded.then(|| shared.join(" ") + "\n")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const FIRST: &str = "# Ledger\n\nEvery payment is written twice.\n";
+    const SECOND: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n";
+
     #[test]
-    fn a_file_descends_from_the_newest_text_whose_words_it_has() {
-        let first = "# Ledger\n\nEvery payment is written twice.\n".to_owned();
-        let second = format!("{first}\nOne table holds the entries.\n");
-        let texts = [first.clone(), second.clone(), format!("{second}\nReports are made at night.\n")];
-        assert_eq!(nearest(&texts, &second), Some(1));
-        assert_eq!(nearest(&texts, &second.replace("twice", "once")), Some(1));
-        assert_eq!(nearest(&texts, &format!("{first}\nReports are made at night.\n")), Some(0), "it never had the table");
-        assert_eq!(nearest(&texts, &second.replace("holds", "keeps")), Some(1));
-        assert!(!has_changes(&second, &first, &second.replace(" the entries", " the")), "shortening is not deleting");
-        assert_eq!(resemblance(&second, &second.replace(' ', "\u{a0}").replace('\n', "\r\n")), 100);
+    fn a_later_text_is_the_base_only_of_a_file_with_all_its_changes() {
+        let texts = [FIRST, SECOND];
+        assert_eq!(find_base(&texts, Some(0), &SECOND.replace("twice", "once")), Some(1));
+        assert_eq!(find_base(&texts, Some(0), &SECOND.replace("holds", "keeps")), Some(0));
+        assert_eq!(find_base(&texts, Some(1), FIRST), Some(1));
     }
 
     #[test]
-    fn a_long_deletion_is_likelier_than_a_short_one_of_words_that_the_file_never_had() {
-        let file = "# Ledger\n\nEvery payment is written twice.\n";
-        let first = format!("{file}\nOne table holds the entries of all payments for ten years.\n");
-        let texts = [first.clone(), format!("{file}\nBackups run daily.\n")];
-        assert_eq!(nearest_with_past(&texts, file, &[first]), Some(0));
-        assert_eq!(nearest_with_past(&texts, file, &texts), Some(1));
+    fn without_proof_a_base_must_be_in_the_file_whole() {
+        let texts = ["", FIRST, SECOND];
+        assert_eq!(find_base(&texts, None, &SECOND.replace("twice", "twice. It is signed")), Some(2));
+        assert_eq!(find_base(&texts, None, &SECOND.replace("holds", "keeps")), Some(1));
+        assert_eq!(find_base(&texts, None, &SECOND.replace("twice", "once")), None);
     }
 
     #[test]
-    fn a_word_that_the_file_never_had_was_not_reworded() {
-        let first = "# Ledger\n\nEvery payment is written twice.\n".to_owned();
-        let file = format!("{first}\nOne table holds the entries of all payments.\n");
-        let texts = [first.clone(), file.replace("holds", "keeps")];
-        assert_eq!(nearest_with_past(&texts, &file, &[first]), Some(0));
-        assert_eq!(nearest_with_past(&texts, &file, &texts), Some(1));
+    fn resemblance_ignores_spacing_and_shortening_is_not_deleting() {
+        assert_eq!(resemblance(SECOND, &SECOND.replace(' ', "\u{a0}").replace('\n', "\r\n")), 100);
+        assert!(!has_most_changes(SECOND, FIRST, &SECOND.replace(" the entries", " the")));
     }
 }

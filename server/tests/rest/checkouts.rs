@@ -12,8 +12,10 @@ use crate::rest::laptop::Laptop;
 
 mod clones;
 mod copies;
+mod earlier_links;
 mod histories;
 mod older;
+mod proofs;
 mod refusals;
 
 const FILE: &str = "plan.md";
@@ -101,6 +103,13 @@ impl<'a> Checkout<'a> {
         let text = self.laptop.read(&self.file);
         assert!(text.contains(old), "{old:?} is not in {text:?}");
         self.laptop.write(&self.file, text.replacen(old, new, 1));
+    }
+
+    /// Saves as many editors do, by putting a new file in the place of the old one.
+    fn replace(&self, text: &str) {
+        let home = self.laptop.0.path();
+        self.laptop.write(".saved", text);
+        fs::rename(home.join(".saved"), home.join(&self.file)).unwrap();
     }
 
     async fn live(&self) -> String {

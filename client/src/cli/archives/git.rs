@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use archive::decode;
+use model::source;
 use url::Url;
 
 use crate::{Error, Result};
@@ -125,6 +126,11 @@ impl Git {
     /// Returns a file as a checkout of that commit would have it.
     pub fn show(&self, commit: &str, path: &str) -> Option<Vec<u8>> {
         self.run(&["cat-file", "--filters", &format!("{commit}:{path}")]).ok()
+    }
+
+    /// Returns a text as Quorum would store it. An empty `commit` stands for the index.
+    pub fn show_text(&self, commit: &str, path: &str) -> Option<String> {
+        Some(source::parse(decode::text(&self.show(commit, path)?).0.as_bytes()).ok()?.text)
     }
 
     /// Returns the files that differ between a commit and the last one. `None` is the time before the first.

@@ -10,7 +10,7 @@ use model::picture::{MappedPicture, PictureMap};
 use serde_json::{Value, json};
 
 use super::fetch;
-use super::past::Authorship;
+use super::past::{Authorship, Past};
 use super::source::Source;
 use crate::api::Api;
 use crate::api::network::Network;
@@ -55,7 +55,9 @@ impl<'a> Sender<'a> {
     }
 
     /// Returns the new design's number.
-    pub async fn create(&self, row: &Row, commit: Option<&str>, by: &Authorship) -> Result<i32> {
+    pub async fn create(&self, row: &Row, commit: Option<&str>, by: &Authorship, past: Option<&Past<'_>>) -> Result<i32> {
+        // A file without uncommitted changes is known by its text.
+        let committed = past.filter(|_| commit.is_none()).and_then(|past| past.committed(row).next());
         let Row { path, number, name, title, state, status, date, successor, .. } = row;
         // The remote's address names the commit, but the texts of a fork link to another repository.
         let project = |start: &String| WebFile::parse(start).map(|root| root.project);
@@ -64,7 +66,7 @@ impl<'a> Sender<'a> {
             "path": path, "number": number, "name": name, "title": title, "state": state, "status": status, "date": date,
             "authors": by.authors, "other_addresses": by.addresses, "successor": successor, "commit": commit,
             "repository": linked.or(self.repository.as_ref()), "restricted": self.restricts, "shown_authors": by.shown,
-            "notify": self.notifies,
+            "notify": self.notifies, "committed": committed,
         });
         let imported: Imported =
             self.api.post(&format!("/teams/{}/archive/designs", self.team), self.with_file(row, fields).await?).await?;
@@ -75,8 +77,18 @@ impl<'a> Sender<'a> {
     }
 
     /// Proposes a file's changes since the version `base`, or else since it was last sent.
-    pub async fn change(&self, design: i32, row: &Row, commit: Option<&str>, by: &Authorship, base: Option<i32>) -> Result<Updated> {
-        let fields = json!({ "commit": commit, "authors": by.authors, "other_addresses": by.addresses, "base": base });
+    pub async fn change(
+        &self,
+        design: i32,
+        row: &Row,
+        commit: Option<&str>,
+        by: &Authorship,
+        base: Option<i32>,
+        past: Option<&Past<'_>>,
+    ) -> Result<Updated> {
+        let committed: Vec<String> = past.map_or_default(|past| past.committed(row).collect());
+        let fields =
+            json!({ "commit": commit, "committed": committed, "authors": by.authors, "other_addresses": by.addresses, "base": base });
         let body = self.with_file(row, fields).await?;
         self.api.post(&format!("/teams/{}/designs/{design}/file", self.team), body).await
     }

@@ -1,8 +1,10 @@
 //! Recognises a file that was emptied, or that holds another document.
 
+use std::collections::HashSet;
 use std::path::Path;
 
-use super::wording::{is_excerpt, is_related};
+use archive::descent::phrases;
+
 use crate::Error;
 use crate::cli::files::JoinedText;
 
@@ -24,4 +26,22 @@ pub fn find(old: &JoinedText, new: &JoinedText) -> Option<Error> {
     };
     let each = new.parts().find_map(|(path, now)| check(path, old.parts().find(|(other, _)| *other == path)?.1, now));
     each.or_else(|| check(new.parts().next()?.0, &old.text, &new.text))
+}
+
+/// Returns whether `new` keeps more than scraps of `old`.
+fn is_related(old: &str, new: &str) -> bool {
+    let (kept, all) = count_shared(old, new);
+    kept * 5 >= all
+}
+
+/// Returns whether most of `part` is taken from `whole`.
+fn is_excerpt(part: &str, whole: &str) -> bool {
+    let (taken, all) = count_shared(part, whole);
+    taken * 3 > all * 2
+}
+
+/// Returns how many of a text's phrases another has, and how many there are.
+fn count_shared(text: &str, other: &str) -> (usize, usize) {
+    let (own, others) = (phrases(text), phrases(other).into_iter().collect::<HashSet<_>>());
+    (own.iter().filter(|phrase| others.contains(phrase)).count(), own.len())
 }

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use archive::ExchangedText;
-use archive::descent::{resemblance, share};
+use archive::descent::{has_most_changes, resemblance, share};
+use uuid::Uuid;
 
 use super::evidence::{ALIKE, NEARLY_SAME};
 use super::site::Site;
@@ -106,10 +107,17 @@ async fn recognise(api: &Api, team: &str, checkout: &mut Checkout, file: &Path) 
     // A shallow clone does not know its first commit.
     let mut names = inventory.designs.iter().filter(|design| design.number == found.number).flat_map(|design| &design.ties.names);
     link.repository = repository.clone().or_else(|| names.find(|name| name.paths == found.paths)?.repository.clone());
-    link.resume(api, &checkout.root, texts).await?;
+    link.resume(&checkout.root, texts)?;
     checkout.remember(&link)?;
     warn(&format!("{} is the file of D-{}.", file.display(), found.number));
     Ok(Some(link))
+}
+
+/// Returns the proposal that a file belongs to. Of an accepted design, that is an amendment only if the file has most of its changes.
+pub fn find_proposal(known: &[ExchangedText], file: &str) -> Option<Uuid> {
+    let accepted = known.iter().rfind(|known| known.proposal.is_none());
+    let is_followed = |known: &&ExchangedText| accepted.is_none_or(|accepted| has_most_changes(&accepted.text, &known.text, file));
+    known.iter().filter(|known| known.proposal.is_some()).rfind(is_followed)?.proposal
 }
 
 /// Completes a sentence about a file that may be a design's.

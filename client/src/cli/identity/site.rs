@@ -48,7 +48,11 @@ impl Site {
     }
 
     pub fn names(&self, link: &Link) -> Vec<String> {
-        link.files.iter().map(|file| self.name(&file.path)).collect()
+        self.file_names(&link.files)
+    }
+
+    fn file_names(&self, files: &[LinkedFile]) -> Vec<String> {
+        files.iter().map(|file| self.name(&file.path)).collect()
     }
 
     pub fn location(&self, name: &str) -> PathBuf {
@@ -66,12 +70,26 @@ impl Site {
         History::read_paths(git, name, others)
     }
 
-    /// Returns the files' latest committed texts, and then their first.
-    pub fn committed(&self, files: &[LinkedFile]) -> Result<Vec<JoinedText>> {
-        let names: Vec<String> = files.iter().map(|file| self.name(&file.path)).collect();
+    /// Returns the files as the last commit has them, also under the names that they had there.
+    pub fn last_commit(&self, files: &[LinkedFile]) -> Result<Option<JoinedText>> {
+        let (names, history) = (self.file_names(files), History::default());
+        let trail = self.trail(&history)?;
+        let paths: Vec<Option<&str>> = names.iter().map(|name| trail.committed_path(name)).collect();
+        Ok(trail.read("HEAD", &paths).map(|texts| join(files, &texts)))
+    }
+
+    pub fn staged(&self, files: &[LinkedFile]) -> Option<JoinedText> {
+        let read = |name: &String| self.git.as_ref()?.show_text("", name);
+        Some(join(files, &self.file_names(files).iter().map(read).collect::<Option<Vec<_>>>()?))
+    }
+
+    /// Returns the files as the latest commit has them whose text `is_wanted`.
+    pub fn find_commit(&self, files: &[LinkedFile], is_wanted: impl FnMut(&JoinedText) -> bool) -> Result<Option<JoinedText>> {
+        let names = self.file_names(files);
         let history = self.history(&names[0], names.iter().cloned().collect())?;
-        let texts = self.trail(&history)?.texts(&names);
-        Ok(texts.iter().map(|parts| JoinedText::join(files.iter().zip(parts.iter().map(String::as_str)))).collect())
+        let trail = self.trail(&history)?;
+        let commits = trail.commits(&names);
+        Ok(commits.iter().rev().filter_map(|(commit, names)| Some(join(files, &trail.read(commit, names)?))).find(is_wanted))
     }
 
     pub fn trail<'a>(&'a self, history: &'a History) -> Result<Trail<'a>> {
@@ -91,14 +109,19 @@ impl Site {
     }
 }
 
+fn join(files: &[LinkedFile], texts: &[String]) -> JoinedText {
+    JoinedText::join(files.iter().zip(texts.iter().map(String::as_str)))
+}
+
 /// Stores a link, and tells the server of it. The exchange itself has succeeded, so a failure only warns, and the next one tries again.
 pub async fn publish(api: &Api, checkout: &mut Checkout, link: &mut Link) -> Result<()> {
+    let committed = link.record_commit();
     checkout.remember(link)?;
     let site = Site::of(checkout);
     link.repository = link.repository.take().or_else(|| site.repository());
     let body = json!({
         "paths": site.names(link), "repository": link.repository, "proposal": link.proposal.map(|proposal| proposal.id),
-        "text": link.proposal.map(|_| &link.base), "pictures": link.pictures.values().collect::<Vec<_>>(),
+        "text": link.proposal.map(|_| &link.base), "pictures": link.pictures.values().collect::<Vec<_>>(), "committed": committed,
     });
     let hash = archive::hash(body.to_string());
     if link.published == hash {

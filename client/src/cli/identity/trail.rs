@@ -3,7 +3,6 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use archive::decode;
-use model::source;
 
 use crate::Result;
 use crate::cli::archives::git::Git;
@@ -62,13 +61,23 @@ impl<'a> Trail<'a> {
         self.committed_path(path).into_iter().flat_map(|committed| self.history.paths(committed)).chain([path.to_owned()]).collect()
     }
 
-    /// Returns the texts of some files at their latest commits, and then at their first. A file that a commit lacks is empty.
+    /// Returns the texts of some files at their latest commits, and then at their first.
     pub fn texts(&self, paths: &[String]) -> Vec<Vec<String>> {
-        let paths: Vec<&str> = paths.iter().map(|path| self.committed_path(path).unwrap_or_default()).collect();
-        let commits = self.history.of_files(&paths);
-        let read = |id: &str, name: Option<&str>| Some(source::parse(decode::text(&self.git?.show(id, name?)?).0.as_bytes()).ok()?.text);
+        let commits = self.commits(paths);
         let chosen = commits.iter().skip(1).rev().take(RECENT_TEXTS).chain(commits.first());
-        let texts = chosen.map(|(commit, names)| names.iter().map(|name| read(&commit.id, *name).unwrap_or_default()).collect::<Vec<_>>());
-        texts.filter(|parts| parts.iter().any(|text| !text.is_empty())).collect()
+        chosen.filter_map(|(commit, names)| self.read(commit, names)).collect()
+    }
+
+    /// Returns the ids of the commits that changed some files, oldest first, each with the files' names at that time.
+    pub fn commits(&self, paths: &[String]) -> Vec<(&str, Vec<Option<&str>>)> {
+        let paths: Vec<&str> = paths.iter().map(|path| self.committed_path(path).unwrap_or_default()).collect();
+        self.history.of_files(&paths).into_iter().map(|(commit, names)| (commit.id.as_str(), names)).collect()
+    }
+
+    /// Returns the texts of some files at a commit, unless it has none of them. A file that it lacks is empty.
+    pub fn read(&self, commit: &str, names: &[Option<&str>]) -> Option<Vec<String>> {
+        let texts: Vec<String> =
+            names.iter().map(|name| name.and_then(|name| self.git?.show_text(commit, name)).unwrap_or_default()).collect();
+        texts.iter().any(|text| !text.is_empty()).then_some(texts)
     }
 }

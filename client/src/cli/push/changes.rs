@@ -1,11 +1,12 @@
-//! Tells what a push has changed.
+//! Tells what a push has changed, or would remove.
 
 use serde_json::json;
 
 use crate::api::Api;
 use crate::api::answers::{Proposal, WithJson};
 use crate::cli::checkout::Link;
-use crate::cli::output::Output;
+use crate::cli::files::Files;
+use crate::cli::output::{Exit, Output};
 use crate::{Result, report};
 
 /// A longer diff would push the rest of the message off the screen.
@@ -46,6 +47,18 @@ pub async fn describe(api: &Api, link: &Link, Changes { diff, is_new, is_renamed
         "behind": kept.is_some(), "kept": kept,
     });
     Ok(Output::new(report::paragraphs(text, ""), data))
+}
+
+/// Shows how files without a proven base differ from the server's text.
+pub fn refuse_unproven(link: &Link, local: &Files, theirs: &str) -> Output {
+    let (file, name, diff) = (local.first().display(), link.name(), render::unified_diff(theirs, &local.text));
+    let text = vec![
+        format!("Nothing was sent, because Quorum cannot tell which text of {name} you changed {file} from."),
+        format!("This push would remove or replace the lines marked with “-”:\n{}", shorten(&diff)),
+        format!("To keep them, run “quorum pull {file}”, which also keeps your words, and push again."),
+        format!("To remove them, run “quorum push {file} --force”."),
+    ];
+    Output::new(report::paragraphs(text, ""), json!({ "changed": false, "unproven": true, "diff": diff })).exit(Exit::No)
 }
 
 fn shorten(diff: &str) -> String {

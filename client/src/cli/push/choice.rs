@@ -60,10 +60,11 @@ pub async fn find_link(connection: &Connection, checkout: &mut Checkout, push: &
 
 /// Only files that hold another document leave, so that repeating `--new` creates nothing twice.
 async fn leave_design(connection: &Connection, checkout: &mut Checkout, mut link: Link, push: &Push) -> Result<()> {
-    let is_other = matches!(link.trace(&checkout.root, false), Ok((_, Some(mistake))) if mistake.code == "unrelated");
+    let api = link.connect(connection)?;
+    let mistake = link.trace(&api, &checkout.root, false).await.ok().and_then(|traced| traced.mistake);
+    let is_other = mistake.is_some_and(|mistake| mistake.code == "unrelated");
     let (file, design) = (link.files[0].path.display(), link.design);
     // A rewrite of a restricted design must not reach the whole team before `unlink` has warned of that.
-    let api = link.connect(connection)?;
     let is_open = api.get::<Design>(&link.place().path()).await.is_ok_and(|design| !design.restricted);
     if !(is_other && (is_open || push.start.restricted)) {
         return Err(Error::usage(format!("{file} is the file of D-{design}. Run “quorum unlink {file}” first.")));

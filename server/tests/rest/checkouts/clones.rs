@@ -104,7 +104,8 @@ async fn another_file_with_the_same_name_is_another_design(db: PgPool) {
     }
     checkout.laptop.write(FILE, TEXT.replace("twice", "once"));
     assert!(checkout.laptop.run(2, &["push", FILE]).await.contains("looks like D-2"));
-    assert_eq!(checkout.quorum("push --design D-2").await["proposal"]["design"], 2);
+    assert_eq!(checkout.quorum("push --design D-2").await["unproven"], true);
+    assert_eq!(checkout.quorum("push --design D-2 --force").await["proposal"]["design"], 2);
     checkout.git("clean -fdx .quorum");
     assert_eq!(checkout.quorum("push --new").await["proposal"]["design"], 4);
 

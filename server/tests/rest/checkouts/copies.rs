@@ -3,7 +3,7 @@
 use sqlx::PgPool;
 
 use super::older::play;
-use super::{Checkout, FILE, TEXT, forms};
+use super::{Checkout, FILE, SECTION, TEXT, forms};
 use crate::rest::fixture::World;
 
 const PUSH: &str = "push --design D-1";
@@ -24,14 +24,14 @@ async fn a_copy_without_a_proven_base_undoes_an_amendment_only_by_force(db: PgPo
     checkout.file = "old.md".into();
     for text in forms(&old) {
         checkout.laptop.write("old.md", text);
-        let refusal = checkout.laptop.run(2, &["push", "old.md", "--design", "D-1"]).await;
-        assert!(refusal.contains("D-1@v2") && refusal.contains("--force"), "{refusal}");
+        let refusal = checkout.laptop.run(1, &["push", "old.md", "--design", "D-1"]).await;
+        assert!(refusal.contains("\n-Every payment is written once.") && refusal.contains("--force"), "{refusal}");
     }
     assert_eq!(checkout.proposed("push --design D-1 --force").await, old);
 
     checkout.file = "new.md".into();
-    checkout.laptop.write("new.md", old.replace("twice", "once"));
-    assert_eq!(checkout.proposed(PUSH).await, old.replace("twice", "once"));
+    checkout.laptop.write("new.md", TEXT.replace("twice", "once") + SECTION);
+    assert_eq!(checkout.proposed(PUSH).await, TEXT.replace("twice", "once") + SECTION);
 }
 
 #[testkit::test(slow)]

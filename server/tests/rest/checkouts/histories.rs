@@ -25,6 +25,12 @@ enum Step {
     /// An editor saves the text that it had before a pull, which was the last to change the file.
     SaveStaleBuffer,
     Revert,
+    Amend,
+    Squash,
+    /// Onto this branch.
+    Rebase(&'static str),
+    /// Later commits have this date.
+    SetClock(&'static str),
     RenameFile,
     RenameFolder,
     Clone,
@@ -35,7 +41,7 @@ enum Step {
 }
 
 /// Each step and its weight.
-const CHOICES: [(Step, u32); 19] = [
+const CHOICES: [(Step, u32); 25] = [
     (Step::Edit, 6),
     (Step::ColleagueEdits, 4),
     (Step::Push, 5),
@@ -49,6 +55,12 @@ const CHOICES: [(Step, u32); 19] = [
     (Step::Git("restore ."), 1),
     (Step::Git("reset --hard HEAD~"), 1),
     (Step::Revert, 1),
+    (Step::Amend, 2),
+    (Step::Squash, 2),
+    (Step::Rebase("main"), 1),
+    (Step::Rebase("old"), 1),
+    (Step::SetClock("2099-01-01T12:00:00Z"), 1),
+    (Step::SetClock("2001-01-01T12:00:00Z"), 1),
     (Step::RenameFile, 2),
     (Step::RenameFolder, 1),
     (Step::Clone, 2),
@@ -68,7 +80,8 @@ async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool
         let text = format!("# Plan\n\n{}\n", [(); 6].map(|()| writer.paragraph()).join("\n\n"));
         let file = format!("docs{seed}/plan.md");
         let checkout = Checkout { file: file.clone(), ..Checkout::with_token(&world, &token, &[(&file, &text)]).await };
-        let mut history = History { checkout, writer, buffer: None, seen: words(&text), log: format!("seed {seed}") };
+        let (seen, log) = (words(&text), format!("seed {seed}"));
+        let mut history = History { checkout, writer, buffer: None, overwritten: BTreeSet::new(), clock: Vec::new(), seen, log };
         history.add_other_files().await;
         for round in 0..STEPS {
             let step = CHOICES.choose_weighted(&mut history.writer.random, |choice| choice.1).unwrap().0;
@@ -109,10 +122,10 @@ async fn no_words_vanish_from_a_checkout_of_an_old_copy(db: PgPool) {
             checkout.laptop.write(&checkout.file, &forms(version)[form]);
             assert!(!is_committed || (checkout.git("add --all") && checkout.git("commit -m Copy")));
             checkout.laptop.write(&checkout.file, &forms(&edit(version))[form]);
-            if is_committed || *version == versions[2] {
+            if is_committed {
                 assert_eq!(checkout.proposed(&push).await, edit(&versions[2]), "seed {seed}, copy {index}");
             } else {
-                assert_eq!(checkout.quorum(&push).await["error"]["code"], "older-copy", "seed {seed}, copy {index}");
+                assert_eq!(checkout.quorum(&push).await["unproven"], true, "seed {seed}, copy {index}");
             }
         }
     }
@@ -168,6 +181,10 @@ struct History<'a> {
     checkout: Checkout<'a>,
     writer: Writer,
     buffer: Option<String>,
+    /// The committed words that a stale buffer has removed.
+    overwritten: BTreeSet<String>,
+    /// The environment variables that date git's commits.
+    clock: Vec<String>,
     /// Every word that the file has had.
     seen: BTreeSet<String>,
     log: String,
@@ -200,7 +217,10 @@ impl History<'_> {
 
     /// Git may refuse, as it does for people. What does not apply is given up.
     fn git(&mut self, command: &str) {
-        let is_refused = !self.checkout.git(command);
+        let is_refused = !self.checkout.git_with(&self.clock.iter().map(String::as_str).collect::<Vec<_>>(), command);
+        if is_refused && command.starts_with("rebase") {
+            self.checkout.git("rebase --abort");
+        }
         if (is_refused && !self.checkout.git("diff --quiet --cached --diff-filter=U")) || self.plans().len() != 1 {
             assert!(self.checkout.git("reset --hard"));
             self.checkout.git("stash drop");
@@ -210,6 +230,11 @@ impl History<'_> {
             assert!(self.checkout.git("rm --force */notes.md"));
         }
         self.checkout.file = self.plans().remove(0);
+    }
+
+    /// Another first commit would make another repository, and the notes stay left out only while a commit has their first path.
+    fn may_rewrite(&self, commits: usize) -> bool {
+        self.checkout.git(&format!("diff --quiet -M --diff-filter=A HEAD~{commits} HEAD -- */notes.md"))
     }
 
     /// These commands take an older file for a change, but may remove no word that the file never had.
@@ -226,14 +251,21 @@ impl History<'_> {
         let file = self.checkout.laptop.read(&self.checkout.file);
         let (folder, mark) = (self.folder(), self.writer.random.random_range(0..1000));
         match step {
+            Step::Edit if mark % 2 == 0 => self.checkout.replace(&self.writer.edit(&file)),
             Step::Edit => self.checkout.laptop.write(&self.checkout.file, self.writer.edit(&file)),
             Step::ColleagueEdits => self.checkout.write_live(|text| self.writer.edit(&text)).await,
             Step::Push => drop(self.exchange("push").await),
             Step::Pull => self.pull().await,
-            Step::SaveStaleBuffer => self.checkout.laptop.write(&self.checkout.file, self.buffer.as_ref().unwrap_or(&file)),
+            Step::SaveStaleBuffer => self.save_stale_buffer(&file),
             Step::Git(command) => self.git(command),
             // Reverting the first commit would delete the file.
             Step::Revert if !self.checkout.git("rev-parse HEAD~") => {}
+            Step::Amend if !self.may_rewrite(1) => {}
+            Step::Squash if !self.may_rewrite(2) => {}
+            Step::Amend => self.git("commit -a --amend -m Again"),
+            Step::Squash => ["reset --soft HEAD~2", "commit -m Squashed"].into_iter().for_each(|command| self.git(command)),
+            Step::Rebase(branch) => self.git(&format!("rebase --force-rebase {branch}")),
+            Step::SetClock(date) => self.clock = ["AUTHOR", "COMMITTER"].map(|who| format!("GIT_{who}_DATE={date}")).into(),
             Step::Revert => {
                 self.git("revert --no-edit HEAD");
                 self.writer.deleted.extend(&words(&file) - &words(&self.checkout.laptop.read(&self.checkout.file)));
@@ -244,6 +276,9 @@ impl History<'_> {
                 self.git("reset --hard");
                 self.checkout.clone_anew("--quiet");
                 self.buffer = None;
+                // For a clone, a commit that drops committed words has deleted them.
+                let dropped = self.overwritten.iter().filter(|word| !self.checkout.git(&format!("grep -qw {word} HEAD")));
+                self.writer.deleted.extend(dropped.cloned());
             }
             Step::Import => self.send_folder(&["import", "payments", &folder, "--yes"]).await,
             Step::Sync(true) => self.send_folder(&["sync", &folder]).await,
@@ -256,6 +291,13 @@ impl History<'_> {
         if now != file {
             self.buffer = matches!(step, Step::Pull).then_some(file);
         }
+    }
+
+    fn save_stale_buffer(&mut self, file: &str) {
+        let Some(buffer) = &self.buffer else { return };
+        let removed = (&words(file) - &words(buffer)).into_iter();
+        self.overwritten.extend(removed.filter(|word| self.checkout.git(&format!("grep -qw {word} HEAD"))));
+        self.checkout.laptop.write(&self.checkout.file, buffer);
     }
 
     /// An agent writes another plan into the file. Its push must stop, and then the file is put back.
@@ -279,7 +321,8 @@ impl History<'_> {
         assert!(answer["error"].is_null(), "{answer}\n{}", self.log);
         let (from, to) = if command.starts_with("push") { (0, 1) } else { (1, 0) };
         assert_eq!(before[from], after[from], "{}", self.log);
-        let expected = if answer["conflicts"].is_null() { &before[from] | &before[to] } else { before[to].clone() };
+        let is_done = answer["conflicts"].is_null() && answer["unproven"].is_null();
+        let expected = if is_done { &before[from] | &before[to] } else { before[to].clone() };
         let lost = &(&expected - &after[to]) - &self.writer.deleted;
         assert!(lost.is_empty(), "{command} lost {lost:?}\n{}", self.log);
         answer

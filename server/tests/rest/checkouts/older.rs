@@ -7,6 +7,7 @@ use crate::common::picture;
 use crate::rest::fixture::World;
 
 /// Plays steps that are parted by `; `. `they` and `I` replace `old>new` or add the section, and `save` writes the first text again.
+/// `vim` edits like `I`, but into a new file.
 pub(super) async fn play(checkout: &Checkout<'_>, steps: &str) {
     let change = |text: String, change: &str| match change.split_once('>') {
         Some((old, new)) => text.replacen(old, new, 1),
@@ -21,6 +22,7 @@ pub(super) async fn play(checkout: &Checkout<'_>, steps: &str) {
             ("shallow", _) => checkout.clone_anew("--depth=1"),
             ("they", words) => checkout.write_live(|text| change(text, words)).await,
             ("I", words) => checkout.laptop.write(FILE, change(checkout.laptop.read(FILE), words)),
+            ("vim", words) => checkout.replace(&change(checkout.laptop.read(FILE), words)),
             ("save", _) => checkout.laptop.write(FILE, TEXT),
             ("format", _) => checkout.laptop.write(FILE, format!("\u{feff}{}", checkout.laptop.read(FILE).replace('\n', "\r\n"))),
             _ => assert!(checkout.quorum(step).await["changed"].is_boolean(), "{step} in {steps}"),
@@ -74,8 +76,14 @@ async fn a_deliberate_change_arrives(db: PgPool) {
         "I twice>once; push; I once>twice; push",
         "I add; push; I delete; push",
         "I add; commit; push; git revert --no-edit HEAD; push",
-        "I add; I twice>once; push; git stash; git stash pop; I once>never; push",
+        "I add; I twice>once; push; git stash; git stash pop; I night>noon; push",
+        "I add; I twice>once; push; git stash; git stash pop; I once>never; push; push --force",
         "I twice>once; commit; push; I once>never; git commit -a --amend -m Again; git switch old; git switch main; push",
+        "I twice>once; commit; push; vim once>never; git commit -a --amend -m Again; push",
+        "I add; push; vim stops>delays; push; vim delete; push",
+        "they add; pull; vim twice>once; commit; push",
+        "I add; commit; push; clone; I delete; push",
+        "I add; commit; push; I delete; I twice>once; commit; clone; push",
         "they twice>once; pull; I once>never; push",
         "they add; pull; I A full disk stops all payments until>Nothing works before; push",
         "they add; they twice>once; pull; I delete; push",
@@ -108,7 +116,7 @@ async fn a_commit_that_was_never_pushed_does_not_undo_its_pushed_correction(db: 
     for steps in ["git clean -fdx .quorum; push; git restore .", "clone"] {
         let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
         play(&checkout, &format!("I add; commit; I stops>delays; push; {steps}")).await;
-        assert!(checkout.quorum("push").await["conflicts"].is_array(), "{steps}");
+        assert_eq!(checkout.quorum("push").await["behind"], true, "{steps}");
         assert_eq!(checkout.live().await, TEXT.to_owned() + &SECTION.replace("stops", "delays"), "{steps}");
     }
 }

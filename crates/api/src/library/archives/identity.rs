@@ -31,6 +31,9 @@ operations! {
         /// SHA-256, in hex, of each picture that was pushed.
         #[serde(default)]
         pictures: Vec<String>,
+        /// The hash of the files as git's last commit has them, if the text has all of that commit's changes.
+        #[serde(default)]
+        committed: Option<String>,
     } -> (), limit: Text, rest: {
         route: Post("/teams/{slug}/designs/{number}/exchanges"), id: "record_exchange", tag: "archives",
         summary: "Record that files were pushed or pulled, so that other clones and `sync` know their design.",
@@ -137,6 +140,9 @@ pub struct ExchangedText {
     pub text: String,
     /// SHA-256, in hex, of its pictures' files.
     pub pictures: Vec<String>,
+    /// The hashes of the committed files that it descends from: SHA-256, in hex, of each text without its trailing white space.
+    #[serde(default)]
+    pub committed: Vec<String>,
     /// The id of the proposal that has it, unless that is merged.
     pub proposal: Option<Uuid>,
     /// That proposal's number.

@@ -39,6 +39,8 @@ pub struct ExchangeRow {
     pub text: String,
     /// The hashes of its pictures' files.
     pub pictures: Vec<String>,
+    /// The hashes of the committed files that it descends from.
+    pub committed: Vec<String>,
     /// `None` if the text is a version's.
     pub proposal: Option<Uuid>,
     pub number: Option<i32>,
@@ -55,7 +57,11 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec
         ExchangeRow,
         r#"
         select text as "text!", pictures as "pictures!", proposal as "proposal?", number as "number?", is_open as "is_open!",
-            version as "version?", is_pushed as "is_pushed!"
+            version as "version?", is_pushed as "is_pushed!",
+            array(
+                select file_hash from committed_files
+                where design = $1 and text_hash = (select encode(sha256(convert_to(texts.text, 'UTF8')), 'hex'))
+            ) as "committed!"
         from (
             select own.text, own.pictures, own.proposal, proposals.number, proposals.state in ('draft', 'in_review') as is_open,
                 proposals.merged_version as version, own.nth, not own.sent as is_pushed

@@ -41,11 +41,12 @@ impl Handle<MoveFile> for Service {
 #[async_trait]
 impl Handle<RecordExchange> for Service {
     async fn handle(&self, caller: &Caller, exchange: RecordExchange) -> Result<()> {
-        let RecordExchange { team, number, paths, repository, proposal, text, pictures } = exchange;
+        let RecordExchange { team, number, paths, repository, proposal, text, pictures, committed } = exchange;
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Propose).await?;
         check_paths(&paths)?;
         check_list("pictures", &pictures, MAX_PICTURES, 64)?;
         check_word("repository", repository.as_deref().unwrap_or_default(), 64)?;
+        check_word("committed", committed.as_deref().unwrap_or_default(), 64)?;
         self.charge(caller, Cost::Placement)?;
         let exchanged = match proposal.zip(text) {
             Some((proposal, text)) if self.is_credible(caller, design, proposal, &text).await? => Some((proposal, text)),
@@ -53,8 +54,11 @@ impl Handle<RecordExchange> for Service {
         };
         let (mut change, ..) = self.change_designs(grant, design, None).await?;
         names::insert(&mut change.tx, design, repository.as_deref(), &paths).await?;
-        if let Some((proposal, text)) = exchanged {
-            exchanges::insert(&mut change.tx, proposal, &text, &pictures, false).await?;
+        if let Some((proposal, text)) = &exchanged {
+            exchanges::insert(&mut change.tx, *proposal, text, &pictures, false).await?;
+        }
+        if let Some(hash) = committed.filter(|_| exchanged.is_some() || proposal.is_none()) {
+            db::sources::committed::insert(&mut change.tx, design, exchanged.as_ref().map(|(_, text)| text.as_str()), &hash).await?;
         }
         change.commit().await
     }
@@ -78,7 +82,7 @@ impl Handle<ListExchanges> for Service {
         self.charge(caller, Cost::Placement)?;
         let describe = |row: exchanges::ExchangeRow| {
             let (proposal, number) = row.proposal.zip(row.number).filter(|_| row.version.is_none()).unzip();
-            ExchangedText { text: row.text, pictures: row.pictures, proposal, number }
+            ExchangedText { text: row.text, pictures: row.pictures, committed: row.committed, proposal, number }
         };
         Ok(ExchangedTexts { items: exchanges::list(&self.db, design).await?.into_iter().map(describe).collect() })
     }
@@ -125,7 +129,7 @@ fn check_paths(paths: &[String]) -> Result<()> {
     check_list("paths", paths, MAX_PATHS, 1_000)
 }
 
-fn check_list(field: &str, values: &[String], max_count: usize, max_chars: usize) -> Result<()> {
+pub(super) fn check_list(field: &str, values: &[String], max_count: usize, max_chars: usize) -> Result<()> {
     if values.len() > max_count {
         return Err(Error::invalid(field, format!("Give at most {max_count} entries.")));
     }

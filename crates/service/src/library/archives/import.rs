@@ -71,6 +71,9 @@ impl Handle<ImportFile> for Service {
             version: None,
         };
         db::sources::set_sent(&mut change.tx, arrival.design, sent).await?;
+        if let Some(hash) = &import.committed {
+            db::sources::committed::insert(&mut change.tx, arrival.design, Some(&arrival.file.text), hash).await?;
+        }
         if import.state != ImportState::Proposed && !import.state.has_accepted_text() {
             change.audit(
                 "design_imported",
@@ -135,6 +138,7 @@ pub(super) fn check_date(date: Option<&str>) -> Result<()> {
 fn check(import: &ImportFile) -> Result<()> {
     check_path(&import.path, false)?;
     check_commit(import.commit.as_deref())?;
+    check_word("committed", import.committed.as_deref().unwrap_or_default(), 64)?;
     check_word("status", &import.status, 200)?;
     check_word("successor", import.successor.as_deref().unwrap_or_default(), 1_000)?;
     check_word("repository", import.repository.as_deref().unwrap_or_default(), 500)?;

@@ -17,6 +17,7 @@ use rooms::reconcile::picture_conflicts;
 
 use super::authors::Authors;
 use super::file::{self, check_commit};
+use super::identity::check_list;
 use crate::access::{Grant, require_scope};
 use crate::change::Change;
 use crate::change::edit::{Rider, TextEdit};
@@ -28,6 +29,9 @@ use crate::{Error, Handle, Result, Service};
 
 mod pushed;
 mod undone;
+
+/// More than the command line sends.
+const MAX_COMMITS: usize = 1_000;
 
 /// A file as it is now, and as Quorum last had it.
 struct FileChange {
@@ -46,12 +50,13 @@ impl Handle<UpdateFromFile> for Service {
         let (grant, design) = self.authorize_design(caller, &request.team, request.number, Permission::Propose).await?;
         require_scope(caller, Scope::Agent)?;
         check_commit(request.commit.as_deref())?;
+        check_list("committed", &request.committed, MAX_COMMITS, 64)?;
         let (file, mut pictures) = file::read(&request.text, &request.pictures, &request.fingerprint).await?;
         let authors = self.match_authors(grant.team, &request.authors, &request.other_addresses).await?;
         let source = db::sources::find(&self.db, design).await?;
         let source = source.ok_or_else(|| Error::conflict("no-file", "This design has no file yet. Give it a path first."))?;
         let sent = self.load_base(design, &source, request.base).await?;
-        let pushed = self.find_pushed_base(design, &source, request.base, sent.as_ref().map(|sent| &*sent.0), &file.text).await?;
+        let pushed = self.find_pushed_base(design, &source, &request, sent.as_ref().map(|sent| &*sent.0), &file.text).await?;
         let pushed_to = pushed.as_ref().filter(|pushed| pushed.is_open).and_then(|pushed| pushed.proposal);
         let base = match pushed {
             Some(pushed) => pushed::as_base(pushed, sent.unwrap_or_default().1, &pictures),
@@ -191,6 +196,9 @@ impl FileChange {
         let pictures = self.base.1.clone().into_iter().chain(pictures::changed(&self.base.1, &self.pictures)).collect();
         let (commit, fingerprint) = (self.request.commit.as_deref(), &*self.request.fingerprint);
         let sent = SentFile { commit, fingerprint, text: Some(&self.text), pictures: &pictures, proposal, version };
+        if let Some(hash) = self.request.committed.first() {
+            db::sources::committed::insert(&mut change.tx, self.design, Some(&self.text), hash).await?;
+        }
         Ok(db::sources::set_sent(&mut change.tx, self.design, sent).await?)
     }
 }
