@@ -1,4 +1,4 @@
--- The schema after migrations/0090_second_factor.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0093_ended_access.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -116,6 +116,7 @@ CASE
 END) STORED NOT NULL,
     built_version integer,
     built_at timestamp with time zone,
+    version_floor integer DEFAULT 1 NOT NULL,
     CONSTRAINT designs_check CHECK (((successor IS NULL) OR ((state = 'superseded'::text) AND (successor <> id)))),
     CONSTRAINT designs_check1 CHECK (((review_by IS NULL) OR (state = ANY (ARRAY['accepted'::text, 'implemented'::text])))),
     CONSTRAINT designs_kind_check CHECK ((kind = ANY (ARRAY['new_service'::text, 'data_migration'::text, 'api_change'::text, 'incident_follow_up'::text]))),
@@ -569,6 +570,12 @@ CREATE FUNCTION is_addressed_to(invitation invitations, account accounts) RETURN
     ) and not exists (select from accounts where lower(accounts.email) = lower(invitation.email) and accounts.kind <> 'guest')
 $$;
 
+CREATE FUNCTION is_machine(account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (select from accounts where id = is_machine.account and kind = 'machine') and sample_team_of(account) is null
+$$;
+
 CREATE TABLE pull_requests (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     connection uuid NOT NULL,
@@ -676,6 +683,24 @@ CREATE FUNCTION is_sample_team(of_team uuid) RETURNS boolean
     select exists (select from samples where team = of_team)
 $$;
 
+CREATE FUNCTION is_server_closed() RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (select from instance where restored_at is not null and restored_at is distinct from opened_restore)
+        or exists (select from restore_mark where xmin <> written_by)
+$$;
+
+CREATE FUNCTION is_uncounted_machine(design designs, account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select is_machine(account) and not coalesce(
+        case when design.policy is not null then design.policy @> '{"machine_approvals": true}' end,
+        (select bool_and(policy @> '{"machine_approvals": true}') from labels where team = design.team and name = any(design.labels)),
+        (select policy @> '{"machine_approvals": true}' from teams where id = design.team),
+        false
+    )
+$$;
+
 CREATE FUNCTION keep_browser_approvals() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -759,7 +784,7 @@ CREATE FUNCTION leading_words(amended designs) RETURNS TABLE(words text, amended
     join proposals on proposals.id = decided.proposal
     join teams on teams.id = amended.team
     left join summaries on summaries.design = amended.id and summaries.version = amended.version
-    where amended.version > 1 and decided.design = amended.id and decided.version = amended.version
+    where previous_version(amended.id, amended.version) > 0 and decided.design = amended.id and decided.version = amended.version
 $$;
 
 CREATE FUNCTION log_bytes(of_document uuid) RETURNS bigint
@@ -824,23 +849,32 @@ begin
 end
 $$;
 
-CREATE FUNCTION orphan_connections(of_team uuid, person uuid) RETURNS void
+CREATE FUNCTION orphan_connections(of_team uuid, person uuid, of_token uuid DEFAULT NULL::uuid) RETURNS void
     LANGUAGE sql
     AS $$
     select find_keepers(of_team);
 
     -- One that Quorum has switched off gets this reason too, or the return of its key would switch it on.
-    update connections set off = 'The admin who answered for it has left, is suspended or is no longer an admin.', is_broken = true
-    where team = of_team and coalesce(taken_over_by, added_by) = person and orphaned_at is null
+    update connections set is_broken = true, off = case
+        when of_token is null then 'The admin who answered for it has left, is suspended or is no longer an admin.'
+        else 'The API token that set it up was revoked.'
+    end
+    where team = of_team and coalesce(taken_over_by, added_by) = person and (of_token is null or token = of_token) and orphaned_at is null
         and kind not in ('github', 'gitea', 'gitlab') and (off is null or is_broken);
 
     with orphaned as (
         update connections set orphaned_at = now()
-        where team = of_team and coalesce(taken_over_by, added_by) = person and orphaned_at is null
+        where team = of_team and coalesce(taken_over_by, added_by) = person and (of_token is null or token = of_token) and orphaned_at is null
         returning id
+    ), notice as (
+        select jsonb_build_object('team', of_team, 'account', person) as payload where exists (select from orphaned)
     )
     insert into jobs (kind, payload, run_at)
-    select 'orphans', jsonb_build_object('team', of_team, 'account', person), 'epoch' where exists (select from orphaned)
+    select 'orphans', payload, 'epoch' from notice
+    -- One transaction can end several tokens and the role, and one notice lists all of their connections.
+    where not exists (
+        select from jobs where kind = 'orphans' and done_at is null and jobs.payload = notice.payload and jobs.xmin = xid(pg_current_xact_id())
+    )
 $$;
 
 CREATE FUNCTION outdate_text() RETURNS trigger
@@ -850,6 +884,14 @@ begin
     new.is_current := false;
     return new;
 end
+$$;
+
+CREATE FUNCTION password_signs_in(account accounts) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select account.operator or passwords = 'everybody'
+        or passwords = 'unlinked' and not exists (select from identities where identities.account = (password_signs_in.account).id)
+    from instance
 $$;
 
 CREATE FUNCTION path_hash(path text) RETURNS text
@@ -886,6 +928,12 @@ begin
     end case;
     return null;
 end
+$$;
+
+CREATE FUNCTION previous_version(of_design uuid, of_version integer) RETURNS integer
+    LANGUAGE sql STABLE STRICT
+    AS $$
+    select coalesce(max(number), 0) from versions where design = of_design and number < of_version
 $$;
 
 CREATE FUNCTION proposal_event(event_type text, subject uuid, person uuid, fields jsonb) RETURNS void
@@ -1019,6 +1067,15 @@ CREATE FUNCTION reason_of(entry inbox) RETURNS text
     LANGUAGE sql IMMUTABLE
     AS $$
     select case when entry.reason = 'follow_up' and entry.thread is null then 'recheck' else entry.reason end
+$$;
+
+CREATE FUNCTION record_deleted_ids() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into deleted_ids select id from deleted on conflict do nothing;
+    return null;
+end
 $$;
 
 CREATE FUNCTION refuse_for_sample() RETURNS trigger
@@ -1204,6 +1261,7 @@ CREATE TABLE proposals (
     pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
     successor uuid,
     left_out_of integer,
+    revision_floor integer DEFAULT 1 NOT NULL,
     CONSTRAINT proposals_closed_as_check CHECK ((closed_as = ANY (ARRAY['rejected'::text, 'deferred'::text]))),
     CONSTRAINT proposals_state_check CHECK ((state = ANY (ARRAY['draft'::text, 'in_review'::text, 'merged'::text, 'closed'::text]))),
     CONSTRAINT proposals_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
@@ -1281,6 +1339,7 @@ CREATE FUNCTION standing(subject designs, viewer uuid, seen_at timestamp with ti
     AS $$
 declare
     zone text := (select usable_zone(time_zone) from teams where id = subject.team);
+    numbers integer[] := array(select number from versions where design = subject.id and number <= subject.version order by number);
     decided jsonb;
     ending jsonb;
     moved jsonb;
@@ -1298,11 +1357,11 @@ begin
         limit 1;
     else
         select jsonb_build_object('words', jsonb_build_object(
-            'source', case when subject.version = 1 then 'decision' when summaries.words is null then 'amendment' else 'summary' end,
+            'source', case when cardinality(numbers) = 1 then 'decision' when summaries.words is null then 'amendment' else 'summary' end,
             'text', coalesce(
                 summaries.corrected_words, summaries.words, decisions.corrected_summary, decisions.summary,
                 case when decisions.imported is null then nullif(without_authors(decisions.why, decisions.erased_names), '') end,
-                (select title from proposals where id = decisions.proposal and subject.version > 1), ''
+                (select title from proposals where id = decisions.proposal and cardinality(numbers) > 1), ''
             ),
             'when', case when decisions.imported is null then moment(decisions.merged_at, zone) end
         )) into decided
@@ -1339,7 +1398,8 @@ begin
         where designs.id = subject.moved_to;
     end if;
     return coalesce(decided, '{}') || jsonb_build_object(
-        'state', subject.state, 'version', subject.version, 'archived', subject.archived_at is not null, 'moved_to', moved, 'end', ending,
+        'state', subject.state, 'version', subject.version, 'versions', numbers,
+        'archived', subject.archived_at is not null, 'moved_to', moved, 'end', ending,
         'built', case when built_version is not null then jsonb_build_object(
             'version', built_version, 'when', case when subject.built_version = built_version then moment(subject.built_at, zone) end
         ) end,
@@ -1431,6 +1491,15 @@ begin
 end
 $$;
 
+CREATE FUNCTION token_revoked() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform orphan_connections(new.team, new.account, new.id);
+    return null;
+end
+$$;
+
 CREATE FUNCTION tokens_asleep(account accounts, at timestamp with time zone) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -1519,13 +1588,14 @@ CREATE TABLE connections (
     caught_up_at timestamp with time zone,
     last_event_at timestamp with time zone,
     last_pull_request_at timestamp with time zone,
+    token uuid,
     CONSTRAINT connections_kind_check CHECK ((kind = ANY (ARRAY['webhook'::text, 'slack_channel'::text, 'mattermost_channel'::text, 'teams_channel'::text, 'slack_bot'::text, 'mattermost_bot'::text, 'github'::text, 'gitea'::text, 'gitlab'::text]))),
     CONSTRAINT connections_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100)))
 );
 
 CREATE TABLE instance (
     one boolean DEFAULT true NOT NULL,
-    passwords text DEFAULT 'everybody'::text NOT NULL,
+    passwords text DEFAULT 'unlinked'::text NOT NULL,
     mail_error text,
     mail_error_at timestamp with time zone,
     backed_up_at timestamp with time zone,
@@ -1535,8 +1605,9 @@ CREATE TABLE instance (
     fingerprint bytea,
     feed_floor bigint DEFAULT 0 NOT NULL,
     requires_passkey boolean DEFAULT false NOT NULL,
+    opened_restore timestamp with time zone,
     CONSTRAINT instance_one_check CHECK (one),
-    CONSTRAINT instance_passwords_check CHECK ((passwords = ANY (ARRAY['everybody'::text, 'operators'::text])))
+    CONSTRAINT instance_passwords_check CHECK ((passwords = ANY (ARRAY['everybody'::text, 'unlinked'::text, 'operators'::text])))
 );
 
 CREATE VIEW active_connections AS
@@ -1549,7 +1620,7 @@ CREATE VIEW active_connections AS
            FROM teams
           WHERE ((teams.id = connections.team) AND (teams.deleted_at IS NULL) AND ((teams.archived_at IS NULL) OR (connections.kind = ANY (ARRAY['github'::text, 'gitea'::text, 'gitlab'::text])))))) AND (NOT (EXISTS ( SELECT
            FROM instance
-          WHERE instance.mail_paused))));
+          WHERE (instance.mail_paused OR is_server_closed())))));
 
 CREATE VIEW active_members AS
  SELECT members.team,
@@ -1565,6 +1636,10 @@ CREATE TABLE address_disputes (
     name text,
     verified boolean NOT NULL,
     at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE admitted (
+    account uuid NOT NULL
 );
 
 CREATE TABLE answers (
@@ -1772,7 +1847,7 @@ CREATE VIEW awaited AS
                    FROM revisions
                   WHERE (revisions.proposal = asked.proposal))) AND (reviews.withdrawn_at IS NULL) AND (reviews.dismissed_at IS NULL) AND (reviews.lapsed_at IS NULL) AND ((reviews.verdict = 'request_changes'::text) OR ((reviews.verdict = 'approve'::text) AND (EXISTS ( SELECT
                    FROM eligible givers
-                  WHERE ((givers.team = designs.team) AND (givers.account = reviews.account) AND readable(designs.*, givers.account)))))) AND ((asked.requested_by IS NULL) OR (reviews.at >= asked.requested_at)) AND ((answering.account = asked.account) OR (answering."group" = asked."group")))))))
+                  WHERE ((givers.team = designs.team) AND (givers.account = reviews.account) AND readable(designs.*, givers.account)))) AND ((reviews.account = asked.account) OR (NOT is_uncounted_machine(designs.*, reviews.account))))) AND ((asked.requested_by IS NULL) OR (reviews.at >= asked.requested_at)) AND ((answering.account = asked.account) OR (answering."group" = asked."group")))))))
   GROUP BY asked.proposal, asked.account;
 
 CREATE TABLE backlinks (
@@ -1831,6 +1906,22 @@ CREATE TABLE comments (
     changes jsonb,
     CONSTRAINT comments_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
     CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'follow_up'::text, 'parked'::text])))
+);
+
+CREATE TABLE committed_files (
+    nth bigint NOT NULL,
+    design uuid NOT NULL,
+    text_hash text NOT NULL,
+    file_hash text NOT NULL
+);
+
+ALTER TABLE committed_files ALTER COLUMN nth ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME committed_files_nth_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
 );
 
 CREATE TABLE conflicts (
@@ -1913,6 +2004,10 @@ UNION ALL
           WHERE ((designs.id = proposals.design) AND (proposals.closed_at <= designs.imported_at))))) AS is_imported
    FROM proposals
   WHERE (proposals.closed_as IS NOT NULL);
+
+CREATE TABLE deleted_ids (
+    id uuid NOT NULL
+);
 
 CREATE TABLE deliveries (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
@@ -2262,6 +2357,7 @@ CREATE TABLE passkeys (
     credential jsonb NOT NULL,
     created_at timestamp with time zone NOT NULL,
     used_at timestamp with time zone,
+    host text,
     CONSTRAINT passkeys_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100)))
 );
 
@@ -2426,6 +2522,13 @@ CREATE TABLE reminders (
     account uuid NOT NULL,
     due date NOT NULL,
     has_passed boolean NOT NULL
+);
+
+CREATE TABLE restore_mark (
+    one boolean DEFAULT true NOT NULL,
+    written_by xid NOT NULL,
+    restored_at timestamp with time zone,
+    CONSTRAINT restore_mark_one_check CHECK (one)
 );
 
 CREATE TABLE retired_numbers (
@@ -2775,6 +2878,9 @@ ALTER TABLE ONLY address_disputes
 ALTER TABLE ONLY address_disputes
     ADD CONSTRAINT address_disputes_provider_subject_key UNIQUE (provider, subject);
 
+ALTER TABLE ONLY admitted
+    ADD CONSTRAINT admitted_pkey PRIMARY KEY (account);
+
 ALTER TABLE ONLY answers
     ADD CONSTRAINT answers_pkey PRIMARY KEY (nth);
 
@@ -2811,6 +2917,12 @@ ALTER TABLE ONLY checkpoints
 ALTER TABLE ONLY comments
     ADD CONSTRAINT comments_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY committed_files
+    ADD CONSTRAINT committed_files_design_text_hash_file_hash_key UNIQUE (design, text_hash, file_hash);
+
+ALTER TABLE ONLY committed_files
+    ADD CONSTRAINT committed_files_pkey PRIMARY KEY (nth);
+
 ALTER TABLE ONLY conflicts
     ADD CONSTRAINT conflicts_pkey PRIMARY KEY (id);
 
@@ -2828,6 +2940,9 @@ ALTER TABLE ONLY decisions
 
 ALTER TABLE ONLY declined
     ADD CONSTRAINT declined_pkey PRIMARY KEY (proposal, account);
+
+ALTER TABLE ONLY deleted_ids
+    ADD CONSTRAINT deleted_ids_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY deliveries
     ADD CONSTRAINT deliveries_pkey PRIMARY KEY (id);
@@ -2996,6 +3111,9 @@ ALTER TABLE ONLY reminders
 
 ALTER TABLE ONLY reminders
     ADD CONSTRAINT reminders_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY restore_mark
+    ADD CONSTRAINT restore_mark_pkey PRIMARY KEY (one);
 
 ALTER TABLE ONLY retired_numbers
     ADD CONSTRAINT retired_numbers_pkey PRIMARY KEY (team, number);
@@ -3474,6 +3592,12 @@ CREATE TRIGGER readers_changed AFTER INSERT OR DELETE ON readers FOR EACH ROW EX
 
 CREATE TRIGGER readers_review AFTER INSERT OR DELETE ON readers FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
+CREATE TRIGGER record_deleted AFTER DELETE ON comments REFERENCING OLD TABLE AS deleted FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();
+
+CREATE TRIGGER record_deleted AFTER DELETE ON proposals REFERENCING OLD TABLE AS deleted FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();
+
+CREATE TRIGGER record_deleted AFTER DELETE ON threads REFERENCING OLD TABLE AS deleted FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();
+
 CREATE TRIGGER reopened_review AFTER UPDATE OF state ON proposals FOR EACH ROW WHEN ((old.state = 'closed'::text)) EXECUTE FUNCTION reviewers_changed();
 
 CREATE TRIGGER reviews_events AFTER INSERT OR UPDATE OF withdrawn_at, dismissed_at ON reviews FOR EACH ROW EXECUTE FUNCTION review_event();
@@ -3534,6 +3658,8 @@ CREATE TRIGGER threads_ranking AFTER DELETE ON threads FOR EACH ROW EXECUTE FUNC
 
 CREATE TRIGGER tokens_changed AFTER DELETE OR UPDATE OF revoked_at ON tokens FOR EACH ROW EXECUTE FUNCTION account_changed();
 
+CREATE TRIGGER tokens_connections AFTER UPDATE OF revoked_at ON tokens FOR EACH ROW WHEN (((old.revoked_at IS NULL) AND (new.revoked_at IS NOT NULL) AND (new.scope = 'admin'::text))) EXECUTE FUNCTION token_revoked();
+
 CREATE TRIGGER tokens_sample BEFORE INSERT ON tokens FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER updates_pictures AFTER INSERT ON updates FOR EACH ROW WHEN (((length(new.bytes) > 64) AND (POSITION(('\x2f70696374757265732f'::bytea) IN (new.bytes)) > 0))) EXECUTE FUNCTION pictures_written();
@@ -3549,6 +3675,9 @@ ALTER TABLE ONLY address_disputes
 
 ALTER TABLE ONLY address_disputes
     ADD CONSTRAINT address_disputes_provider_fkey FOREIGN KEY (provider) REFERENCES providers(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY admitted
+    ADD CONSTRAINT admitted_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY answers
     ADD CONSTRAINT answers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
@@ -3595,6 +3724,9 @@ ALTER TABLE ONLY comments
 ALTER TABLE ONLY comments
     ADD CONSTRAINT comments_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
 
+ALTER TABLE ONLY committed_files
+    ADD CONSTRAINT committed_files_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
 ALTER TABLE ONLY conflicts
     ADD CONSTRAINT conflicts_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
 
@@ -3606,6 +3738,9 @@ ALTER TABLE ONLY connections
 
 ALTER TABLE ONLY connections
     ADD CONSTRAINT connections_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY connections
+    ADD CONSTRAINT connections_token_fkey FOREIGN KEY (token) REFERENCES tokens(id) ON DELETE SET NULL;
 
 ALTER TABLE ONLY contributions
     ADD CONSTRAINT contributions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;

@@ -65,7 +65,7 @@ pub async fn run(database: &DatabaseConfig, settings: ServeConfig, site: Site) -
         tracing::warn!(%error, "not all integrations were tested with QUORUM_SECRETS_KEY; run `quorum check` before you remove an older \
             key");
     }
-    let is_closed = state.service.look_for_restore().await?;
+    let is_closed = state.service.starts_closed().await;
     announce(&url, code.as_deref())?;
     if is_closed {
         tracing::warn!("this Quorum was restored, and admits only operators; open it at {url}/operator or with `quorum recovery open`");

@@ -32,6 +32,12 @@ impl Service {
         self.reload_closed().await
     }
 
+    /// Looks before the first request is served. If the database does not answer, every request asks it until it does.
+    pub async fn starts_closed(&self) -> bool {
+        self.was_closed.store(true, Ordering::Relaxed);
+        self.look_for_restore().await == Ok(true)
+    }
+
     /// Looks for restores until `stop`.
     pub async fn watch_for_restores(self, stop: CancellationToken) {
         let rounds = async {

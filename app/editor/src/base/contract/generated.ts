@@ -731,6 +731,8 @@ export type Me = {
   email: string;
   /** Whether the account operates this instance. */
   operator: boolean;
+  /** Whether the server is still closed to others after a restore. */
+  is_server_closed: boolean;
   /** Their own teams and then the open ones, each sorted by name. */
   teams: Array<Membership>;
   /** The number of proposals in which it is their turn or they have a follow-up, shown in the page title. */
@@ -924,6 +926,10 @@ export type ProposalPage = {
   pull_requests?: Array<PullRequest>;
   /** The design's newest accepted version. */
   version: number;
+  /** The design's first accepted version. */
+  first_version: number | null;
+  /** The lowest number that the next revision may have. */
+  revision_floor: number;
   /** The version that it is based on. Lower than `version` until the newer merges have reached it. */
   base: number;
   /** The person who put the text on hold, if any. */
@@ -1516,7 +1522,7 @@ export type Step =
   | "merge_later";
 
 /** The caller's access to a [`StoredSubject`]. */
-export type StoredAccess = "kept" | "restricted" | "lost";
+export type StoredAccess = "kept" | "unknown" | "restricted" | "lost";
 
 /** What an offline copy, a field's draft or a recent choice is about. */
 export type StoredSubject = { id: string } | { team: string; design: number | null };

@@ -160,6 +160,7 @@ const IMPERSONAL: &str = "
     pull_requests: head posted state unset_reason
     reactions: kind
     reviews: verdict
+    restore_mark: written_by
     revisions: content_hash pictures_hash
     rules: role value
     security_events: action
