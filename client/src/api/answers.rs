@@ -43,6 +43,7 @@ pub struct Me {
     pub name: String,
     pub team: String,
     pub scope: String,
+    pub restored_at: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]

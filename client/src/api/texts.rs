@@ -25,6 +25,11 @@ impl Api {
         self.get("/me").await
     }
 
+    /// Returns the time of the server's last restore, which is empty if it had none.
+    pub(crate) async fn last_restore(&self) -> Result<String> {
+        Ok(self.get::<Me>("/me").await?.restored_at.unwrap_or_default())
+    }
+
     /// Returns the named team, or else the token's.
     pub(crate) async fn team(&self, named: Option<&str>) -> Result<String> {
         match named {

@@ -93,8 +93,11 @@ pub struct Traced {
 impl Link {
     /// Reads the files, and sets the base to the text that they provably descend from. With `is_forced` the newest takes its place.
     pub async fn trace(&mut self, api: &Api, root: &Path, is_forced: bool) -> Result<Traced> {
-        if !self.history.is_proven && self.published.is_empty() {
-            self.history = History::default();
+        // A restore may have lost what was exchanged, which would then look like a deletion on the server.
+        let last_restore = api.last_restore().await?;
+        let is_restored = self.last_restore.replace(last_restore.clone()).is_some_and(|known| known != last_restore);
+        if is_restored || (!self.history.is_proven && self.published.is_empty()) {
+            (self.history, self.published) = Default::default();
         }
         let (local, git) = (Files::read(root, &self.files, &self.base)?, GitState::read(root, &self.files)?);
         let (files, mut newest) = (local.joined(), self.history.ahead.as_ref().unwrap_or(&self.base).clone());
@@ -105,7 +108,7 @@ impl Link {
                 known.retain(|known| known.proposal.is_none() || known.proposal == self.proposal_id());
                 let candidates = Candidates::new(&self.history.versions, &known, &files, [&newest, &self.base]);
                 let proof = candidates.prove(root, &self.files, &git, &writes)?;
-                if let Some(proof) = proof.as_ref().filter(|proof| proof.is_new) {
+                if let Some(proof) = proof.as_ref().filter(|proof| proof.is_new || is_restored) {
                     proof.version.base().clone_into(&mut newest);
                 }
                 proof.map(|proof| proof.version)

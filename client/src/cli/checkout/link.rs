@@ -45,6 +45,9 @@ pub struct Link {
     /// The hash of what the server was last told of this link.
     #[serde(default)]
     pub published: String,
+    /// What [`Api::last_restore`] returned at the last exchange, if that is known.
+    #[serde(default)]
+    pub last_restore: Option<String>,
 }
 
 impl Link {
@@ -64,6 +67,7 @@ impl Link {
             refused_pictures: Vec::new(),
             repository: None,
             published: String::new(),
+            last_restore: None,
         }
     }
 

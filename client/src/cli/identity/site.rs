@@ -117,6 +117,9 @@ fn join(files: &[LinkedFile], texts: &[String]) -> JoinedText {
 pub async fn publish(api: &Api, checkout: &mut Checkout, link: &mut Link) -> Result<()> {
     let committed = link.record_commit();
     checkout.remember(link)?;
+    if link.last_restore.is_none() {
+        link.last_restore = api.last_restore().await.ok();
+    }
     let site = Site::of(checkout);
     link.repository = link.repository.take().or_else(|| site.repository());
     let body = json!({

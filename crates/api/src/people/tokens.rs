@@ -49,4 +49,7 @@ pub struct TokenInfo {
     /// What the token may do.
     #[schema(example = "write")]
     pub scope: String,
+    /// When the server was last restored from a backup. After a change, it may lack what you sent or read before.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub restored_at: Option<time::OffsetDateTime>,
 }

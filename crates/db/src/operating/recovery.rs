@@ -118,6 +118,11 @@ async fn skip_numbers(db: &mut PgConnection) -> sqlx::Result<()> {
     in_proposals.execute(db).await.map(drop)
 }
 
+/// Returns the time of the last restore.
+pub async fn find_last(db: impl PgExecutor<'_>) -> sqlx::Result<Option<OffsetDateTime>> {
+    sqlx::query_scalar!("select restored_at from instance").fetch_one(db).await
+}
+
 pub async fn is_closed(db: impl PgExecutor<'_>) -> sqlx::Result<bool> {
     sqlx::query_scalar!(r#"select is_server_closed() as "is_closed!""#).fetch_one(db).await
 }

@@ -32,7 +32,7 @@ const SOCKET_PREFIX: &str = "socket_";
 impl Handle<GetTokenInfo> for Service {
     async fn handle(&self, caller: &Caller, _: GetTokenInfo) -> Result<TokenInfo> {
         let UsedToken { team, scope, .. } = caller.token.ok_or(AppError::SignedOut)?;
-        let teams = self.get_me(caller).await?.teams;
+        let teams = db::accounts::list_memberships(&self.db, caller.account).await?;
         let Membership { slug, device_copies, role, .. } = teams.into_iter().find(|one| one.team == team).ok_or(AppError::SignedOut)?;
         let (name, email) = (caller.name.clone(), caller.email.clone());
         Ok(TokenInfo {
@@ -43,6 +43,7 @@ impl Handle<GetTokenInfo> for Service {
             device_copies,
             role: role.as_str().into(),
             scope: scope.as_str().into(),
+            restored_at: db::recovery::find_last(&self.db).await?,
         })
     }
 }

@@ -181,3 +181,21 @@ async fn sync_does_not_put_a_committed_word_over_a_pushed_one(db: PgPool) {
         assert_eq!(checkout.live().await, TEXT.replace("holds", "keeps"), "{steps}");
     }
 }
+
+#[testkit::test(slow)]
+async fn words_that_a_restore_has_lost_stay_in_the_file_and_are_pushed_again(db: PgPool) {
+    let world = World::new(db.clone()).await;
+    for steps in ["pull", "git status", "commit; pull"] {
+        let mut checkout = committed(&world, BEHIND).await;
+        checkout.proposal = checkout.laptop.push(&[FILE]).await;
+        play(&checkout, "I add; push").await;
+        checkout.write_live(|_| TEXT.into()).await;
+        sqlx::query("delete from exchanged_texts where text like '%Risks%'").execute(&db).await.unwrap();
+        sqlx::query("delete from committed_files").execute(&db).await.unwrap();
+        world.server.service.declare_restore().await.unwrap();
+        world.server.service.open_server(service::Actor::default()).await.unwrap();
+        play(&checkout, steps).await;
+        assert_eq!(checkout.laptop.read(FILE), TEXT.to_owned() + SECTION, "{steps}");
+        assert_eq!(checkout.proposed("push").await, TEXT.to_owned() + SECTION, "{steps}");
+    }
+}

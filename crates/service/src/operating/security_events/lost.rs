@@ -25,7 +25,7 @@ impl Handle<FindLostChanges> for Service {
 
 impl Service {
     pub async fn find_lost_changes(&self, log: String) -> Result<LoggedChanges> {
-        if db::instance::load_status(&self.db).await?.restored_at.is_none() {
+        if db::recovery::find_last(&self.db).await?.is_none() {
             return Err(Error::conflict("not-restored", "This Quorum was never restored, so it has lost no change of access."));
         }
         let logged = run_cpu(log.len(), move || list_changes(&log)).await?;
