@@ -74,9 +74,12 @@ async fn a_call_is_a_sample_persons_only_if_it_names_them_and_concerns_a_design_
     assert_eq!(me.in_team("sample").account, jonas);
 
     let token = scene.server.create_token(nora, scene.team, Scope::Write).await;
-    let request = nora.browser.request_without_origin(Method::POST, &format!("/api/v1/teams/sample/designs?as={jonas}")).bearer_auth(token);
-    TestResponse::send(request.json(&serde_json::json!({ "title": "By token", "markdown": "# By token\n" }))).await.json::<Value>();
-    assert_eq!(scene.ask("select owner::text from designs where title = 'By token'").await, nora.account.to_string());
+    let post = async |path: String, body: Value| {
+        TestResponse::send(nora.browser.request_without_origin(Method::POST, &path).bearer_auth(&token).json(&body)).await.json::<Value>()
+    };
+    let created = post("/api/v1/teams/sample/designs".into(), serde_json::json!({ "markdown": "# By token\n" })).await;
+    post(format!("/api/v1/proposals/{}/revisions?as={jonas}", created["proposal"]["id"].as_str().unwrap()), serde_json::json!({})).await;
+    assert_eq!(scene.ask("select created_by::text from revisions where title = 'By token'").await, nora.account.to_string());
 }
 
 #[test]
