@@ -51,7 +51,11 @@ const ADD_END: &str = r#"
     from ended, (values
         (1, '{"state": "implemented", "successor": null, "reason": ""}'),
         (2, '{"state": "withdrawn", "successor": null, "reason": "Events were lost."}')
-    ) as step (nth, detail)"#;
+    ) as step (nth, detail);
+    do $$ begin
+        update designs set built_version = version, built_at = now() where state = 'withdrawn';
+    exception when undefined_column then null;
+    end $$"#;
 
 /// What the release stored, and every later one must serve.
 #[derive(Deserialize)]
