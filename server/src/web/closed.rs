@@ -63,5 +63,7 @@ fn page(state: &AppState, request: &Request, context: Option<&BrowserRequest>, r
         }
         None => String::new(),
     };
-    plain::card(state, status(refusal), "Quorum is closed for now", &format!("<p>{}</p>{way_in}", Text(&refusal.to_string())))
+    // An empty address leads to the same page.
+    let content = format!(r#"<p>{}</p><a class="button primary large wide" href="">Try again</a>{way_in}"#, Text(&refusal.to_string()));
+    plain::card(state, status(refusal), "Quorum is closed for now", &content)
 }

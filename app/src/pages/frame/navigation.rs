@@ -84,8 +84,12 @@ pub fn Navigation(me: Me) -> impl IntoView {
 
 /// Everything works for those who are admitted, so nothing else would tell them that the others are kept out.
 fn closed_notice(is_operator: bool) -> AnyView {
-    let link = is_operator.then(|| view! { " " <a href="/operator">"Open it…"</a> });
-    view! { <Notice tone=Tone::Warning>"Quorum is closed to others after a restore." {link}</Notice> }.into_any()
+    let next = if is_operator {
+        view! { <a href="/operator">"Open it…"</a> }.into_any()
+    } else {
+        "Repeat your latest changes of access, then tell the operator.".into_any()
+    };
+    view! { <Notice tone=Tone::Warning>"Quorum is closed to others after a restore. " {next}</Notice> }.into_any()
 }
 
 /// News draws the navigation again, which would close a menu that the user has open.

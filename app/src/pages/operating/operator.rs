@@ -35,6 +35,7 @@ const SECTIONS: [Section; 7] = [
 /// The sections share one route, because every route adds to the wasm that all pages load.
 #[component]
 pub fn OperatorRoute() -> impl IntoView {
+    provide_context(recovery::LostChanges::default());
     let slug = text_param("section");
     let section = move || slug.with(|slug| SECTIONS.into_iter().find(|(each, ..)| *each == slug.as_str()));
     let current = Signal::derive(move || section().map_or("", |(_, name, ..)| name));

@@ -64,7 +64,7 @@ fn SignInChoices(options: SignInOptions, wants_password: bool, next: String) -> 
     // A server that is closed after a restore may have lost the session, together with text that only this device still has.
     let closed = if options.is_server_closed {
         Some(
-            view! { <Notice tone=Tone::Warning>"Quorum was restored from a backup. For now, only operators and the people whom they have admitted can sign in."</Notice> },
+            view! { <Notice tone=Tone::Warning>"For now, only operators and the people whom they have admitted can sign in."</Notice> },
         )
     } else {
         Effect::new(editor::nobody);

@@ -80,7 +80,7 @@ fn list(page: Page<SecurityEvent>, filter: Memo<EventFilter>) -> AnyView {
     .into_any()
 }
 
-pub(super) fn row(event: SecurityEvent) -> AnyView {
+fn row(event: SecurityEvent) -> AnyView {
     let SecurityEvent { text, actor, subject, address, at, .. } = event;
     let actor = actor.filter(|actor| Some(actor) != subject.as_ref()).map(|actor| format!("by {actor}"));
     let details: Vec<String> = [subject, actor, address.map(|address| format!("from {address}"))].into_iter().flatten().collect();

@@ -1,20 +1,25 @@
 //! The version, size and health of this instance.
 
-use api::operator::GetInstanceStatus;
+use api::operator::{AdmitPerson, GetInstanceStatus};
 use leptos::prelude::*;
 use model::instance::{InstanceStatus, LostPicture, LostPictures, UntrustedProxy};
 use model::sentence::format_bytes;
 
-use super::recovery::{self, RecoveryState};
-use super::{count, fact};
+use super::{count, fact, recovery};
 use crate::backend;
-use crate::components::{Notice, ResourceView, SettingGroup, SettingItem, Timestamp, Tone, page_resource};
+use crate::components::{Call, Notice, Prompt, Refetchable, SettingGroup, SettingItem, Timestamp, Tone, section_view};
+use crate::pages::frame::Session;
 
 pub fn section() -> AnyView {
-    let recovery = RecoveryState::new();
-    let from = page_resource(move || recovery.version(), |_| backend::call(GetInstanceStatus {}));
-    let render = move |status| render(status, recovery);
-    view! { <ResourceView from render/> }.into_any()
+    section_view(
+        || backend::call(GetInstanceStatus {}),
+        |status: Refetchable<InstanceStatus>, prompt| {
+            let (admit, session) = (prompt.row_call(), expect_context::<Session>());
+            // The navigation says that the server is closed.
+            prompt.on_change(move || session.refetch());
+            (move || render(status.get(), admit, prompt)).into_any()
+        },
+    )
 }
 
 fn proxy_warning(UntrustedProxy { address, setting }: UntrustedProxy) -> impl IntoView {
@@ -56,7 +61,7 @@ fn lost_pictures(LostPictures { count: number, first }: LostPictures) -> AnyView
     .into_any()
 }
 
-fn render(status: InstanceStatus, recovery: RecoveryState) -> AnyView {
+fn render(status: InstanceStatus, admit: Call<AdmitPerson>, prompt: Prompt) -> AnyView {
     let InstanceStatus { version, schema, database_bytes, picture_store, failing_jobs, sends_mail, lacks_passkey, .. } = status;
     let reminder = lacks_passkey.then(|| {
         view! {
@@ -68,7 +73,7 @@ fn render(status: InstanceStatus, recovery: RecoveryState) -> AnyView {
     let proxy = status.untrusted_proxy.map(proxy_warning);
     let last_restore = status.restore.as_ref().map(|restore| restore.at).map(|at| fact("Last restore", view! { <Timestamp at/> }));
     let restored =
-        status.restore.filter(|restore| restore.is_closed || restore.is_recent).map(|restore| recovery::steps(restore, recovery));
+        status.restore.filter(|restore| restore.is_closed || restore.is_recent).map(|restore| recovery::steps(restore, admit, prompt));
     let disputes = (status.disputes > 0).then(|| dispute_reminder(status.disputes));
     let lost = (status.lost_pictures.count > 0).then(|| lost_pictures(status.lost_pictures));
     let backup = match status.backed_up_at {

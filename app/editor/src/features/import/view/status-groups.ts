@@ -47,7 +47,8 @@ export class StatusGroups {
       question.hidden = !groups.get(NO_STATUS)?.some(isGuessed);
     });
     const list = box("ul", "import-groups", ...items);
-    this.element.replaceChildren(createEl("h3", "", "States"), createEl("p", "muted", hint), question, list);
+    // The question stands below the list, so that no control moves when its answer hides it.
+    this.element.replaceChildren(createEl("h3", "", "States"), createEl("p", "muted", hint), list, question);
     if (more.length > 0)
       this.element.append(
         box("details", "", createEl("summary", "", counted(more.length, "more word")), box("ul", "import-groups", ...more)),
