@@ -64,6 +64,6 @@ fn page(state: &AppState, request: &Request, context: Option<&BrowserRequest>, r
         None => String::new(),
     };
     // An empty address leads to the same page.
-    let content = format!(r#"<p>{}</p><a class="button primary large wide" href="">Try again</a>{way_in}"#, Text(&refusal.to_string()));
-    plain::card(state, status(refusal), "Quorum is closed for now", &content)
+    let html = format!(r#"<p>{}</p><a class="button primary large wide" href="">Try again</a>{way_in}"#, Text(&refusal.to_string()));
+    plain::card(state, status(refusal), "Quorum is closed for now", &html)
 }
