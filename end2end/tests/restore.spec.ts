@@ -73,7 +73,6 @@ test('text written after the backup comes back, and approvals wait until an admi
   await admin.page.getByRole('button', { name: 'Admit', exact: true }).click()
   await expect(admin.page.getByText('Admitted', { exact: true })).toBeVisible()
   await audit(admin.page)
-  await admin.page.screenshot({ path: '/tmp/w/op.png' }) // TEMP
   await ann.page.getByRole('link', { name: 'Try again' }).click()
   await admin.page.getByRole('button', { name: 'Open to everybody…' }).click()
   await admin.page.getByRole('dialog', { name: 'Open Quorum to everybody?' }).getByRole('button', { name: 'Open to everybody' }).click()
@@ -106,6 +105,8 @@ test('text written after the backup comes back, and approvals wait until an admi
   await expect(verdict).toContainText('was lost when Quorum was restored')
   await rita.page.reload()
   await hydrated(rita.page)
+  await rita.page.getByRole('link', { name: 'Go to revision 101' }).click()
+  await expect(rita.page.getByText('And on.').first()).toBeVisible()
   await submitReview(rita.page, 'Approve', 'Fine.')
   await expect(await openChecks(rita.page)).toContainText('Rita approved revision 101.')
 
