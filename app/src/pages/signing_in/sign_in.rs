@@ -63,9 +63,7 @@ fn SignInChoices(options: SignInOptions, wants_password: bool, next: String) -> 
     // The session may have been ended elsewhere, so this device cleans up when the choices are shown.
     // A server that is closed after a restore may have lost the session, together with text that only this device still has.
     let closed = if options.is_server_closed {
-        Some(
-            view! { <Notice tone=Tone::Warning>"For now, only operators and the people whom they have admitted can sign in."</Notice> },
-        )
+        Some(view! { <Notice tone=Tone::Warning>"For now, only operators and the people whom they have admitted can sign in."</Notice> })
     } else {
         Effect::new(editor::nobody);
         None
