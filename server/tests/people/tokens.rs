@@ -30,7 +30,7 @@ async fn a_token_acts_as_its_creator_in_its_team(db: PgPool) {
         speaker,
         serde_json::json!({
             "id": ada.account, "name": "ada", "email": "ada@example.org", "team": "payments", "role": "editor", "scope": "write",
-            "device_copies": true,
+            "device_copies": true, "restored_at": null,
         })
     );
     let listed: Vec<ApiToken> = ada.rpc("tokens/list", &[]).await.json();
