@@ -14,7 +14,9 @@ use crate::config::{AddressConfig, DatabaseConfig};
 pub enum ProviderCommand {
     /// Add or change a provider, and print the redirect URI to register with it
     ///
-    /// Options that you omit keep their values. A new provider needs --issuer, --client-id, --secret-file, and one of --domains,
+    /// Options that you omit keep their values, except that another issuer needs its own secret.
+    ///
+    /// A new provider needs --issuer, --client-id, --secret-file, and one of --domains,
     /// --invited-only and --everybody.
     Set(Box<SetArgs>),
     /// List the providers, each with its last problem

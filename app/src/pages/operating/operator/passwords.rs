@@ -13,7 +13,7 @@ pub fn password_settings(status: &SignInStatus, prompt: Prompt) -> AnyView {
     } else if status.providers.is_empty() {
         ("Everybody can sign in with a password. To turn passwords off, add a provider first.", ().into_any())
     } else {
-        ("People without a company sign-in can use a password.", turn_off_button(status, prompt))
+        ("People can sign in with a password.", turn_off_button(status, prompt))
     };
     let has_choice = status.passwords != PasswordPolicy::Operators && !status.providers.is_empty();
     let linked = has_choice.then(|| linked_row(status.passwords, prompt));
@@ -35,7 +35,7 @@ fn linked_row(policy: PasswordPolicy, prompt: Prompt) -> AnyView {
             text: "People with a company sign-in must then use it, except for operators. Their sessions that began with a password end now.",
             button: "Require company sign-in",
             danger: false,
-            done: "Linked accounts must use company sign-in.",
+            done: "Linked accounts must use company sign-in, except operators.",
             fields: vec![("who", PasswordPolicy::Unlinked.as_str().into())],
         };
         ("Their passwords still sign in, even if the provider has blocked them.", "Require…", question)

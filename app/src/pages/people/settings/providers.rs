@@ -25,7 +25,7 @@ fn link_form(slug: String, prompt: Prompt) -> AnyView {
     let problem = field_errors(move || call.value().get(), &["password"]);
     view! {
         <CallForm to=call class="stack">
-            <p>"Enter your Quorum password, then sign in at the provider. You come back here afterwards, and sign in through the provider from then on."</p>
+            <p>"Enter your Quorum password, then sign in at the provider. You come back here afterwards. Once the account is linked, your password may stop signing you in."</p>
             <FormError problem=problem("")/>
             <PasswordField name="password" id="link-password" label="Your password" autocomplete="current-password" problem=problem("password")/>
             {prompt.script_buttons("Continue", call.pending())}

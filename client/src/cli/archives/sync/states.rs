@@ -27,7 +27,7 @@ impl Run<'_> {
             return Ok(());
         }
         let number = design.number;
-        // After a restore, the first version can have a higher number too.
+        // Only an amendment counts. The versions are counted, because after a restore the first can be v101.
         if self.sender.api.list_versions(&crate::api::DesignRef { team: self.sender.team.into(), design: number }).await?.len() < 2 {
             return Ok(());
         }

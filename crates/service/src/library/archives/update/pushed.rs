@@ -76,7 +76,7 @@ impl Service {
     }
 }
 
-/// Follows the rule of `push`: only a text that the file or one of its commits has been can lose words.
+/// Follows the rule of `push`: words count as deleted only if the file or one of its commits once had them.
 fn choose_base(
     mut rows: Vec<ExchangeRow>,
     sent: Option<&str>,
