@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { defineConfig } from '@playwright/test'
 import { findChromium } from '../make/machine/chromium.mjs'
-import { EVERY_VARIANT } from './fixtures/accessibility.ts'
+import { EVERY_VARIANT } from './fixtures/browser/accessibility.ts'
 
 // Chromium needs --no-sandbox as root. The other flags stop it from contacting hosts that may be unreachable.
 const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
@@ -25,7 +25,7 @@ export default defineConfig({
   timeout: 240_000,
   expect: { timeout: 30_000 },
   // The path is absolute, because configurations in other folders extend this one.
-  reporter: [['list'], [path.join(import.meta.dirname, 'fixtures/page-loads-reporter.ts')]],
+  reporter: [['list'], [path.join(import.meta.dirname, 'fixtures/browser/page-loads-reporter.ts')]],
   use: {
     launchOptions: { ...chromium, args: [...args, ...SHORT_LIVED] },
     viewport: { width: 1280, height: 800 },

@@ -1,6 +1,6 @@
 // Two review rounds on diagrams in Firefox and WebKit.
 import type { WebDriver } from 'selenium-webdriver'
-import { playDiagramRounds } from '../fixtures/diagram-rounds.ts'
+import { playDiagramRounds } from '../fixtures/stories/diagram-rounds.ts'
 import type { TestTeam } from '../fixtures/quorum.ts'
 import { signIn, test } from './drivers.ts'
 import { DriverUser } from './user.ts'

@@ -6,7 +6,7 @@ import path from 'node:path'
 import type { Readable } from 'node:stream'
 import { Builder, By, Key, until, type WebDriver, type WebElement } from 'selenium-webdriver'
 import firefox from 'selenium-webdriver/firefox.js'
-import { freePort } from '../fixtures/port.ts'
+import { freePort } from '../fixtures/servers/port.ts'
 import { expect, PASSWORD, test as base, type TestTeam } from '../fixtures/quorum.ts'
 
 const TIMEOUT_MS = 30_000

@@ -1,7 +1,7 @@
 // Two review rounds in Firefox and WebKit.
 import type { WebDriver } from 'selenium-webdriver'
 import type { TestTeam } from '../fixtures/quorum.ts'
-import { playTwoRounds } from '../fixtures/rounds.ts'
+import { playTwoRounds } from '../fixtures/stories/rounds.ts'
 import { signIn, test } from './drivers.ts'
 import { DriverUser } from './user.ts'
 

@@ -1,7 +1,7 @@
 // A person with a mouse and a keyboard, in a browser that WebDriver drives.
 import { expect } from '@playwright/test'
 import { Key, Origin, type WebDriver, type WebElement } from 'selenium-webdriver'
-import { cardWith, type PassageAction, type Target, type User } from '../fixtures/user.ts'
+import { cardWith, type PassageAction, type Target, type User } from '../fixtures/pages/user.ts'
 import { find, open } from './drivers.ts'
 
 const KEYS: Record<string, string> = {

@@ -1,7 +1,7 @@
 // Writing from a template without Markdown, in Firefox and WebKit.
 import type { WebDriver } from 'selenium-webdriver'
 import type { TestTeam } from '../fixtures/quorum.ts'
-import { writeFromTemplate } from '../fixtures/writing.ts'
+import { writeFromTemplate } from '../fixtures/stories/writing.ts'
 import { signIn, test } from './drivers.ts'
 import { DriverUser } from './user.ts'
 

@@ -2,9 +2,9 @@
 import { resolve } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
-import { act, editor, hydrated, openSendDialog, openVerdict, saved } from '../fixtures/proposal.ts'
-import { openSampleAs } from '../fixtures/sample-people.ts'
-import { test } from '../fixtures/sample.ts'
+import { act, editor, hydrated, openSendDialog, openVerdict, saved } from '../fixtures/pages/proposal.ts'
+import { openSampleAs } from '../fixtures/setups/sample-people.ts'
+import { test } from '../fixtures/setups/sample.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../../target/looks')
 

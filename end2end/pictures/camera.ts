@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, type Locator, type Page } from '@playwright/test'
-import type { Box } from '../fixtures/screen.ts'
+import type { Box } from '../fixtures/browser/screen.ts'
 
 export const PICTURES = resolve(import.meta.dirname, '../../docs/pictures')
 const FRAMES = resolve(import.meta.dirname, '../../target/pictures')

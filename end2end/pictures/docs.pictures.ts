@@ -1,12 +1,12 @@
 // Takes the pictures of the README and the manual from the sample team: `make pictures`.
 import { readdirSync, statSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { mergeDialog } from '../fixtures/merge.ts'
-import { button, openCard } from '../fixtures/points.ts'
-import { act, bar, editor, hydrated, saved, writable } from '../fixtures/proposal.ts'
+import { mergeDialog } from '../fixtures/pages/merge.ts'
+import { button, openCard } from '../fixtures/pages/points.ts'
+import { act, bar, editor, hydrated, saved, writable } from '../fixtures/pages/proposal.ts'
 import { expect } from '../fixtures/quorum.ts'
-import { test } from '../fixtures/sample.ts'
-import { openShare } from '../fixtures/share.ts'
+import { test } from '../fixtures/setups/sample.ts'
+import { openShare } from '../fixtures/pages/share.ts'
 import { Film, PICTURES, takeStill } from './camera.ts'
 
 const MAX_BYTES = 2_000_000

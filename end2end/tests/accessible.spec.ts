@@ -1,12 +1,12 @@
 // Every page and dialog passes axe, does not overflow horizontally on a desktop or phone, and works by keyboard.
 import type { Page } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { copyInvitation, pick } from '../fixtures/picker.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { copyInvitation, pick } from '../fixtures/pages/picker.ts'
 import { audit, EVERY_VARIANT, expect, PASSWORD, collectErrors } from '../fixtures/quorum.ts'
-import { button, cards, compose } from '../fixtures/points.ts'
-import { act, bar, chooseText, editor, hydrated, openChecks, openDetails, openVerdict } from '../fixtures/proposal.ts'
-import { openSampleAs } from '../fixtures/sample-people.ts'
-import { setUp, test } from '../fixtures/sample.ts'
+import { button, cards, compose } from '../fixtures/pages/points.ts'
+import { act, bar, chooseText, editor, hydrated, openChecks, openDetails, openVerdict } from '../fixtures/pages/proposal.ts'
+import { openSampleAs } from '../fixtures/setups/sample-people.ts'
+import { setUp, test } from '../fixtures/setups/sample.ts'
 
 test.afterEach(({ sample }) => {
   const consoleErrors = sample.consoleErrors.splice(0)

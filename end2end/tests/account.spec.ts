@@ -1,6 +1,6 @@
 // Account settings and a team's People pages: rows that save themselves, dialogs, old addresses, and all that without scripts.
-import { openDialog } from '../fixtures/dialogs.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD, signIn, test } from '../fixtures/quorum.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'

@@ -1,9 +1,9 @@
 // Where e-mail is set up, an address is confirmed by a mailed code.
-import { REFUSED, test } from '../fixtures/company.ts'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { REFUSED, test } from '../fixtures/servers/company.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 test('signing up asks for the code that was mailed to the address', async ({ team, mail }) => {
   team.allowErrors(REFUSED)

@@ -1,15 +1,15 @@
 // A program finishes a round of review with a person, by each of its three doors.
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
-import { openDialog } from '../fixtures/dialogs.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
 import { client, commandLine } from '../fixtures/agents/command-line.ts'
 import { generated } from '../fixtures/agents/generated.ts'
 import { callTool, mcp } from '../fixtures/agents/mcp.ts'
-import { confirmMerge, openRecord } from '../fixtures/merge.ts'
-import { card, comment, suggest } from '../fixtures/points.ts'
-import { act, chooseMode, hydrated, replaceWords, saved, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { confirmMerge, openRecord } from '../fixtures/pages/merge.ts'
+import { card, comment, suggest } from '../fixtures/pages/points.ts'
+import { act, chooseMode, hydrated, replaceWords, saved, submitReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { open } from '../fixtures/review.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 const DRAFT =
   '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Rollout\n\nIt starts in May.\n\n## Notes\n\n'

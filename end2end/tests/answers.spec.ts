@@ -1,6 +1,6 @@
 // From a sequence diagram to a model, and the clicks that answer questions and accept findings.
-import { cards } from '../fixtures/points.ts'
-import { editor, exportedText, saved } from '../fixtures/proposal.ts'
+import { cards } from '../fixtures/pages/points.ts'
+import { editor, exportedText, saved } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
 const SHOP = `# Shop

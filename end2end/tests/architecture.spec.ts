@@ -1,6 +1,6 @@
 // Editing an architecture block: the live diagram, completion, findings and renaming.
 import { audit, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
-import { createDesign, editor, exportedText, hydrated, replaceWords, saved, typeForMenu } from '../fixtures/proposal.ts'
+import { createDesign, editor, exportedText, hydrated, replaceWords, saved, typeForMenu } from '../fixtures/pages/proposal.ts'
 
 test('an architecture block has a live diagram, completion, findings and renaming', async ({ team }) => {
   const { page } = await team.signInAs('Ann')

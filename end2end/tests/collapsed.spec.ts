@@ -1,8 +1,8 @@
 // A collapsed section opens when it holds a change, a thread, a search hit or a link's target.
 import type { Page } from '@playwright/test'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
-import { openInRead } from '../fixtures/reading.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
+import { openInRead } from '../fixtures/setups/reading.ts'
 
 const fold = (summary: string, content: string): string => `<details>\n<summary>${summary}</summary>\n\n${content}\n\n</details>\n\n`
 const WIDE = `\n## Wide\n\n\`\`\`\nrun ${'--verbose '.repeat(30)}--retries 3 --quiet\n\`\`\`\n\n${'| Column '.repeat(21)}|\n${'|-'.repeat(21)}|\n${'| none '.repeat(20)}| low |\n`

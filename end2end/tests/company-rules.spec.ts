@@ -1,10 +1,10 @@
 // Rules turn a provider's groups into roles, and take them away again.
 import type { Page } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { takeAccess } from '../fixtures/disruptions.ts'
-import { arrive, hire, test, tokenStatus } from '../fixtures/company.ts'
-import { writeUrl } from '../fixtures/device.ts'
-import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
+import { arrive, hire, test, tokenStatus } from '../fixtures/servers/company.ts'
+import { writeUrl } from '../fixtures/pages/device.ts'
+import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
 
 test('a group gives a role, another changes it, and losing the last one disconnects an open editor', async ({ team, provider }) => {

@@ -1,12 +1,12 @@
 // A company session is confirmed by its provider every twelve hours, also when the provider is away.
-import { endSession } from '../fixtures/disruptions.ts'
-import { arrive, hire, passTwelveHours, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
-import { openAndCache, storedCopies, writeUrl } from '../fixtures/device.ts'
-import type { Design } from '../fixtures/program.ts'
-import { exportedText, saved, typeAtEnd } from '../fixtures/proposal.ts'
-import type { OpenIdProvider } from '../fixtures/provider.ts'
+import { endSession } from '../fixtures/network/disruptions.ts'
+import { arrive, hire, passTwelveHours, REFUSED, signInWithAcme, test } from '../fixtures/servers/company.ts'
+import { openAndCache, storedCopies, writeUrl } from '../fixtures/pages/device.ts'
+import type { Design } from '../fixtures/clients/program.ts'
+import { exportedText, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import type { OpenIdProvider } from '../fixtures/servers/provider.ts'
 import { expect, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import type { QuorumServer } from '../fixtures/server.ts'
+import type { QuorumServer } from '../fixtures/servers/server.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 

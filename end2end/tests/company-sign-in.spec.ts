@@ -1,9 +1,9 @@
 // The first sign-in through a company's provider, and whose account it opens.
 import type { Page } from '@playwright/test'
-import { arrive, hire, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { arrive, hire, REFUSED, signInWithAcme, test } from '../fixtures/servers/company.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 test('a mailed link leads through the first company sign-in to the proposal that it names', async ({ team, quorum, provider, mail }) => {
   const rita = team.addMember('Rita', 'commenter')

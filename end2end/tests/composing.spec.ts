@@ -1,8 +1,8 @@
 // Input method (IME) composition, as for Japanese, which remote edits must not disturb.
 import type { CDPSession } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { chooseMode, editor, exportedText, openForTwo, replaceWords, saved, selectWords } from '../fixtures/proposal.ts'
-import { open } from '../fixtures/review.ts'
+import { chooseMode, editor, exportedText, openForTwo, replaceWords, saved, selectWords } from '../fixtures/pages/proposal.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 /** Where Ann composes, and where Bo types at the same time. */
 const PLACES = [['Head', 'one'], ['Plain', 'two'], ['bold', 'three'], ['Item', 'four'], ['Cell', 'five']] as const

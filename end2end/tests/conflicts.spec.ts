@@ -1,8 +1,8 @@
 // Two proposals that collide: the later one keeps its words, a person resolves the conflicts, and both are merged.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import type { Proposal, RestClient } from '../fixtures/program.ts'
-import { chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, saved, status } from '../fixtures/proposal.ts'
+import type { Proposal, RestClient } from '../fixtures/clients/program.ts'
+import { chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, saved, status } from '../fixtures/pages/proposal.ts'
 
 const TEXT = '# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Jobs\n\n| Job | Days |\n|---|---|\n| purge | 2 |\n\nOne table holds them.\n'
 

@@ -1,8 +1,8 @@
 // Without a connection, a page warns once that it may be out of date, and updates when the connection returns.
 import type { Page } from '@playwright/test'
-import { cutRequests } from '../fixtures/disruptions.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
 import { audit, delayRequests, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
-import { chooseMode, editor, hydrated, status } from '../fixtures/proposal.ts'
+import { chooseMode, editor, hydrated, status } from '../fixtures/pages/proposal.ts'
 
 const WARNING = 'No connection. This page may be out of date.'
 

@@ -1,11 +1,11 @@
 // One visitor plays a whole review of a design of their own in the sample team, and then removes the sample.
-import { audit } from '../fixtures/accessibility.ts'
-import { continueAs, strip } from '../fixtures/continue-as.ts'
-import { confirmMerge, openRecord } from '../fixtures/merge.ts'
-import { button, card, comment, compose } from '../fixtures/points.ts'
-import { bar, createDesign, editor, hydrated, saved, sendForReview, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { audit } from '../fixtures/browser/accessibility.ts'
+import { continueAs, strip } from '../fixtures/pages/continue-as.ts'
+import { confirmMerge, openRecord } from '../fixtures/pages/merge.ts'
+import { button, card, comment, compose } from '../fixtures/pages/points.ts'
+import { bar, createDesign, editor, hydrated, saved, sendForReview, submitReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { collectErrors, expect, test } from '../fixtures/quorum.ts'
-import { setUp } from '../fixtures/sample.ts'
+import { setUp } from '../fixtures/setups/sample.ts'
 
 test('a visitor reviews their own design as Jonas, merges it and removes the sample', async ({ servers }) => {
   test.slow()

@@ -1,7 +1,7 @@
 // Offline copies: when they are stored, sent in the background and removed.
 import { expect, PASSWORD, test } from '../fixtures/quorum.ts'
-import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/device.ts'
-import { editor, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/pages/device.ts'
+import { editor, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 test.use({ serviceWorkers: 'allow' })
 

@@ -1,10 +1,10 @@
 // The review page stays short and readable with a long design, many reviewers and a small window.
 import type { Locator, Page } from '@playwright/test'
-import { peopleField, pick } from '../fixtures/picker.ts'
-import { button, card, comment, openCard } from '../fixtures/points.ts'
-import { openChecks, openSendDialog, replaceWords, saved } from '../fixtures/proposal.ts'
+import { peopleField, pick } from '../fixtures/pages/picker.ts'
+import { button, card, comment, openCard } from '../fixtures/pages/points.ts'
+import { openChecks, openSendDialog, replaceWords, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { open, openReview } from '../fixtures/review.ts'
+import { open, openReview } from '../fixtures/setups/review.ts'
 
 const PHONE = { width: 390, height: 844 }
 const FILLER = 'Each payment is booked once and checked twice. '.repeat(25)

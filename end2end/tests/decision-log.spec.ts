@@ -1,7 +1,7 @@
 // The log of decisions, and time zones.
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test, type Visitor } from '../fixtures/quorum.ts'
-import { startSession } from '../fixtures/rpc.ts'
+import { startSession } from '../fixtures/clients/rpc.ts'
 
 async function moveToTokyo({ page, context }: Visitor): Promise<void> {
   await (await context.newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Tokyo' })

@@ -1,11 +1,11 @@
 // Decisions add up: the merge, amendments, a retired risk and a newcomer who finds them. And saying no.
 import type { Locator, Page } from '@playwright/test'
-import { mergeDialog, SUMMARY } from '../fixtures/merge.ts'
-import { button } from '../fixtures/points.ts'
-import type { Proposal, RestClient } from '../fixtures/program.ts'
-import { act, hydrated, openDetails } from '../fixtures/proposal.ts'
+import { mergeDialog, SUMMARY } from '../fixtures/pages/merge.ts'
+import { button } from '../fixtures/pages/points.ts'
+import type { Proposal, RestClient } from '../fixtures/clients/program.ts'
+import { act, hydrated, openDetails } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, open } from '../fixtures/review.ts'
+import { LEDGER, open } from '../fixtures/setups/review.ts'
 
 const TEXT = `${LEDGER}\n${'Filler.\n\n'.repeat(30)}## Retries\n\nA repeated payment is harmless for three days.\n`
 const WEEKEND = 'After a long weekend a batch came back on day five.'

@@ -1,8 +1,8 @@
 // A team's list of designs: search, filters, refreshing, paging and the empty state.
-import { cutRequests } from '../fixtures/disruptions.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { filterBy, rows } from '../fixtures/design-list.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { filterBy, rows } from '../fixtures/pages/design-list.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 
 test('search updates while typing, highlights matches and is kept in the URL with the filters', async ({ team }) => {
   const ann = await team.signInAs('Ann')

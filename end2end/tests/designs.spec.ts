@@ -1,8 +1,8 @@
 // Designs: creating, importing, renaming, archiving and deleting them, proposing and closing changes, and decisions.
 import { expect, test } from '../fixtures/quorum.ts'
-import { filterBy, rows } from '../fixtures/design-list.ts'
-import { bar, editor, exportedText, hydrated, importDesign, openDetails, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
-import type { Design, RestClient } from '../fixtures/program.ts'
+import { filterBy, rows } from '../fixtures/pages/design-list.ts'
+import { bar, editor, exportedText, hydrated, importDesign, openDetails, saved, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import type { Design, RestClient } from '../fixtures/clients/program.ts'
 
 /** Rejected requests show up as console errors. */
 const REJECTED = /status of (403|404|409|422)/

@@ -1,9 +1,9 @@
 // The application opens offline, where a user can read and edit their own copies and no one else's.
 import type { Page } from '@playwright/test'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
+import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
-import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/device.ts'
-import { bar, editor, exportedText, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/pages/device.ts'
+import { bar, editor, exportedText, hydrated, saved, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 test.use({ serviceWorkers: 'allow' })
 

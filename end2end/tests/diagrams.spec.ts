@@ -1,10 +1,10 @@
 // Diagrams in a review: comments on their parts, one drawing of what changed, and what happens when that cannot be trusted.
-import { playDiagramRounds } from '../fixtures/diagram-rounds.ts'
-import { button } from '../fixtures/points.ts'
-import { hydrated, openSendDialog, saved, writable } from '../fixtures/proposal.ts'
+import { playDiagramRounds } from '../fixtures/stories/diagram-rounds.ts'
+import { button } from '../fixtures/pages/points.ts'
+import { hydrated, openSendDialog, saved, writable } from '../fixtures/pages/proposal.ts'
 import { audit, collectErrors, expect, test } from '../fixtures/quorum.ts'
-import { open } from '../fixtures/review.ts'
-import { MouseUser, TouchUser } from '../fixtures/user.ts'
+import { open } from '../fixtures/setups/review.ts'
+import { MouseUser, TouchUser } from '../fixtures/pages/user.ts'
 
 test('two rounds on diagrams, with a mouse and keys', async ({ team }) => {
   const rita = await team.signInAs('Rita', 'commenter')

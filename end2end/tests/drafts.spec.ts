@@ -1,8 +1,8 @@
 // Draft comments stay private until they are published with their review.
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { button, card, comment, openCard } from '../fixtures/points.ts'
-import { chooseMode, hydrated, openVerdict, replaceWords, submitReview } from '../fixtures/proposal.ts'
+import { button, card, comment, openCard } from '../fixtures/pages/points.ts'
+import { chooseMode, hydrated, openVerdict, replaceWords, submitReview } from '../fixtures/pages/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Costs\n\nA disk a year.\n'
 

@@ -1,11 +1,11 @@
 // Details of the editor and the reader: drawn tables and diagrams, printing, input methods and times.
 import type { Locator, Page } from '@playwright/test'
-import { insertFiles } from '../fixtures/picture.ts'
-import { confirmed } from '../fixtures/points.ts'
-import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
+import { insertFiles } from '../fixtures/pages/picture.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
+import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/pages/proposal.ts'
 import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
-import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
-import { open } from '../fixtures/review.ts'
+import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/setups/reading.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 const TABLE = 'Intro.\n\n<table><tr><td>The <b>ledger</b></td><td>one replica</td></tr><tr><td>Cache</td><td>no ledger</td></tr></table>\n'
 

@@ -1,6 +1,6 @@
 // Wording-only revisions, to which reviewers can carry their approval forward after seeing the changes.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { bar, hydrated, openChecks, openSendDialog, openVerdict, submitReview, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, hydrated, openChecks, openSendDialog, openVerdict, submitReview, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 test('an approval offers Merge, is carried forward to a wording-only revision, and the decision records it', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]

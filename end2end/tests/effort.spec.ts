@@ -1,7 +1,7 @@
 // How much the browser has to do for a gesture. Elements and requests are counted, because times differ between machines.
 import type { Page } from '@playwright/test'
-import { cards } from '../fixtures/points.ts'
-import { chooseMode, editor, hydrated } from '../fixtures/proposal.ts'
+import { cards } from '../fixtures/pages/points.ts'
+import { chooseMode, editor, hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const SECTIONS = 60

@@ -1,10 +1,10 @@
 // Text typed into a field is stored on the device or the server until it is sent or discarded, or the user signs out.
 import type { Page } from '@playwright/test'
-import { endSession } from '../fixtures/disruptions.ts'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
-import { confirmed } from '../fixtures/points.ts'
+import { endSession } from '../fixtures/network/disruptions.ts'
+import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { delayRequests, expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, chooseText, hydrated, openReviews, openVerdict, selectPassage } from '../fixtures/proposal.ts'
+import { bar, chooseText, hydrated, openReviews, openVerdict, selectPassage } from '../fixtures/pages/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 

@@ -1,14 +1,14 @@
 // The first visit: from the printed link to a merged review and an open "Why?", led by the guide alone.
 import type { Locator, Page } from '@playwright/test'
-import { continueAs } from '../fixtures/continue-as.ts'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { mergeDialog } from '../fixtures/merge.ts'
-import { button } from '../fixtures/points.ts'
-import { bar, hydrated, openSendDialog, saved } from '../fixtures/proposal.ts'
+import { continueAs } from '../fixtures/pages/continue-as.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { mergeDialog } from '../fixtures/pages/merge.ts'
+import { button } from '../fixtures/pages/points.ts'
+import { bar, hydrated, openSendDialog, saved } from '../fixtures/pages/proposal.ts'
 import { audit, collectErrors, expect, test } from '../fixtures/quorum.ts'
-import { setUp } from '../fixtures/sample.ts'
-import type { Servers } from '../fixtures/servers.ts'
+import { setUp } from '../fixtures/setups/sample.ts'
+import type { Servers } from '../fixtures/servers/servers.ts'
 
 const MAX_GESTURES = 20
 

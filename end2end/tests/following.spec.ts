@@ -1,7 +1,7 @@
 // Presence: avatars, jumping to someone's caret and following them.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, editor, saved, writable } from '../fixtures/proposal.ts'
+import { bar, editor, saved, writable } from '../fixtures/pages/proposal.ts'
 
 const TEXT = `# Beginning\n\n${'Words about money.\n\n'.repeat(150)}# Middle\n\n${'Words about time.\n\n'.repeat(150)}# End\n`
 

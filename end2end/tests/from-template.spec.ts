@@ -1,8 +1,8 @@
 // Writing without Markdown: a template with its prompts, and a design from it.
-import { editor, hydrated, openSendDialog, typeForMenu } from '../fixtures/proposal.ts'
+import { editor, hydrated, openSendDialog, typeForMenu } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
-import { writeFromTemplate } from '../fixtures/writing.ts'
+import { KeyboardUser, MouseUser } from '../fixtures/pages/user.ts'
+import { writeFromTemplate } from '../fixtures/stories/writing.ts'
 
 test('a design is written from the team’s template with a mouse, and sending names what is left of the template', async ({ team }) => {
   const { page } = await team.signInAs('Fay')

@@ -1,9 +1,9 @@
 // Merge rules: set for a team, changed for a design, overridden for a revision and recorded in the decision.
-import { confirmMerge, openRecord } from '../fixtures/merge.ts'
+import { confirmMerge, openRecord } from '../fixtures/pages/merge.ts'
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { act, hydrated, openChecks } from '../fixtures/proposal.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { act, hydrated, openChecks } from '../fixtures/pages/proposal.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 test('an admin sets the merge rules for the team and for one design', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')

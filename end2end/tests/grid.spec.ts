@@ -1,8 +1,8 @@
 // A table is typed in its grid: by two people, with an input method, by keyboard alone, on a phone and as suggestions.
 import type { Locator, Page } from '@playwright/test'
-import { audit } from '../fixtures/accessibility.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { chooseMode, editor, exportedText, openForTwo } from '../fixtures/proposal.ts'
+import { audit } from '../fixtures/browser/accessibility.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { chooseMode, editor, exportedText, openForTwo } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const text = (...rows: string[]): string => `# Limits\n\n${rows.join('\n')}\n\nThe end.\n`

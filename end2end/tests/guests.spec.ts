@@ -1,13 +1,13 @@
 // Guests read and answer one revision by a link, and the link opens nothing else.
 import type { Locator, Page } from '@playwright/test'
-import { takeAccess } from '../fixtures/disruptions.ts'
-import { REFUSED, test } from '../fixtures/company.ts'
-import type { MailServer } from '../fixtures/mail.ts'
-import type { Proposal, RestClient } from '../fixtures/program.ts'
-import { chooseMode, hydrated, openChecks, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
+import { REFUSED, test } from '../fixtures/servers/company.ts'
+import type { MailServer } from '../fixtures/servers/mail.ts'
+import type { Proposal, RestClient } from '../fixtures/clients/program.ts'
+import { chooseMode, hydrated, openChecks, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
-import { openShare } from '../fixtures/share.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { openShare } from '../fixtures/pages/share.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 const WORDS = 'Every payment is written twice.'
 const LINK = /http:\S+\/shared\/\S+/

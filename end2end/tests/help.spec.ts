@@ -1,5 +1,5 @@
 // Help: the ways to it, its outline and its pictures. server/tests/web/help.rs follows every link.
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
 test('Help opens from the menu, the palette and the shortcuts, and its links land on their headings', async ({ team }) => {

@@ -1,6 +1,6 @@
 // A proposal's history: viewing, comparing and restoring versions, and authorship.
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { chooseText, editor, exportedText, hydrated, openForTwo, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseText, editor, exportedText, hydrated, openForTwo, saved, sendForReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 

@@ -1,8 +1,8 @@
 // Home: keyboard use, live updates, nudging and watching.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import type { Design, RestClient } from '../fixtures/program.ts'
-import { hydrated, openChecks } from '../fixtures/proposal.ts'
+import type { Design, RestClient } from '../fixtures/clients/program.ts'
+import { hydrated, openChecks } from '../fixtures/pages/proposal.ts'
 
 /** Creates three proposals that request Rita's review. */
 async function requestThreeReviews(team: TestTeam): Promise<{ api: RestClient; rita: Person; designs: Design[] }> {

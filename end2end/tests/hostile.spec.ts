@@ -1,8 +1,8 @@
 // Malicious or malformed input is shown as text or rejected with a reason, and never executed.
 import type { Page } from '@playwright/test'
-import { confirmed } from '../fixtures/points.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { expect, test, type Visitor } from '../fixtures/quorum.ts'
-import { chooseMode, chooseText, editor, exportedText, hydrated, saved, selectPassage, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, chooseText, editor, exportedText, hydrated, saved, selectPassage, sendForReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 /** Each payload calls `hacked`, which the tests listen for. */
 const ATTACKS = [

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { cutRequests } from '../fixtures/disruptions.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
 import { audit, expect, type TestTeam, test } from '../fixtures/quorum.ts'
 
 const ARCHIVES = path.join(import.meta.dirname, '../fixtures/archives')

@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { RestClient } from '../fixtures/program.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { RestClient } from '../fixtures/clients/program.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, collectErrors, expect, PASSWORD, test } from '../fixtures/quorum.ts'
 
 test('an admin adds a webhook, learns why it fails, and sends a delivery again', async ({ servers }) => {

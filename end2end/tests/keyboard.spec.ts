@@ -1,9 +1,9 @@
 // The whole workflow, from signing in to the decision, by three people who use only the keyboard.
 import type { Page } from '@playwright/test'
-import { confirmed } from '../fixtures/points.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { audit, expect, PASSWORD, test, type TestTeam } from '../fixtures/quorum.ts'
-import { Keyboard } from '../fixtures/keyboard.ts'
-import { bar, editor, exportedText, hydrated, saved, SEND, status } from '../fixtures/proposal.ts'
+import { Keyboard } from '../fixtures/browser/keyboard.ts'
+import { bar, editor, exportedText, hydrated, saved, SEND, status } from '../fixtures/pages/proposal.ts'
 
 interface Typist { page: Page, keyboard: Keyboard }
 

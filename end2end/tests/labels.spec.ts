@@ -1,6 +1,6 @@
 // Labels: adding one, filtering by it and giving it merge rules.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openDetails } from '../fixtures/proposal.ts'
+import { hydrated, openDetails } from '../fixtures/pages/proposal.ts'
 
 test('a label filters designs and applies its merge rules', async ({ team }) => {
   const [ed, ada] = [await team.signInAs('Ed'), await team.signInAs('Ada Admin', 'admin')]

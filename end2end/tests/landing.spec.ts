@@ -1,10 +1,10 @@
 // What a proposal's page shows first: for each person, and for the addresses in bookmarks and in e-mails that were sent.
 import type { Page } from '@playwright/test'
-import { card, comment } from '../fixtures/points.ts'
-import { bar, boxOf, chooseText, editor, hydrated, openSendDialog, replaceWords, saved } from '../fixtures/proposal.ts'
+import { card, comment } from '../fixtures/pages/points.ts'
+import { bar, boxOf, chooseText, editor, hydrated, openSendDialog, replaceWords, saved } from '../fixtures/pages/proposal.ts'
 import { delayRequests, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, open, openReview } from '../fixtures/review.ts'
-import { LONG_DESIGN } from '../fixtures/rounds.ts'
+import { LEDGER, open, openReview } from '../fixtures/setups/review.ts'
+import { LONG_DESIGN } from '../fixtures/stories/rounds.ts'
 
 /** The end of the address, the chosen text and mode, and the page's only filled button. */
 type State = readonly [address: string, text: string | null, mode: string, filled: string | null]

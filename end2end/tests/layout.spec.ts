@@ -1,7 +1,7 @@
 // Text layout: stable scrolling during remote edits, right-to-left text, printing and copying lists.
 import { expect, test } from '../fixtures/quorum.ts'
-import { boxOf, chooseMode, editor, exportedText, openForTwo, replaceWords } from '../fixtures/proposal.ts'
-import { openInRead } from '../fixtures/reading.ts'
+import { boxOf, chooseMode, editor, exportedText, openForTwo, replaceWords } from '../fixtures/pages/proposal.ts'
+import { openInRead } from '../fixtures/setups/reading.ts'
 
 test('the viewport stays still when someone types above it, with or without a caret', async ({ team }) => {
   const paragraphs = Array.from({ length: 80 }, (_, n) => `Paragraph ${n}.`)

@@ -1,11 +1,11 @@
 // Mentions and design links: completion, cards and backlinks.
 import type { Locator, Page } from '@playwright/test'
-import { cardsLoaded } from '../fixtures/reading.ts'
-import { confirmed } from '../fixtures/points.ts'
+import { cardsLoaded } from '../fixtures/setups/reading.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { createGroup } from '../fixtures/groups.ts'
-import { chooseMode, createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
-import { open } from '../fixtures/review.ts'
+import { createGroup } from '../fixtures/pages/groups.ts'
+import { chooseMode, createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/pages/proposal.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 test('@ completes a person, who appears as a mention and is notified when the text is sent', async ({ team }) => {
   const ann = await team.signInAs('Ann')

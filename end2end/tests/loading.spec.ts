@@ -1,7 +1,7 @@
 // Changes made while a page is loading appear without a reload.
 import type { Page } from '@playwright/test'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { chooseText, hydrated, openChecks } from '../fixtures/proposal.ts'
+import { chooseText, hydrated, openChecks } from '../fixtures/pages/proposal.ts'
 
 /** Sets up Ann's proposal in review, with a function that approves it as Rita. */
 async function setUpReview (team: TestTeam): Promise<{ page: Page, address: string, approve: () => Promise<void> }> {

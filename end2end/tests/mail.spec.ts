@@ -1,8 +1,8 @@
 // What pages say of e-mails that the mail server refuses, or that a restored copy holds back.
-import { test } from '../fixtures/company.ts'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { pick } from '../fixtures/picker.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { test } from '../fixtures/servers/company.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { pick } from '../fixtures/pages/picker.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
 test('a refusal appears beside the invitation and in the settings, without a reload', async ({ team, mail }) => {

@@ -1,6 +1,6 @@
 // A team's map: its empty state, and finding a component across designs and proposals.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 
 /** Returns the title and Markdown of a design with these architecture lines. */
 const designWith = (title: string, ...lines: string[]): [string, string] => [title, ['# ' + title, '', '```architecture', ...lines, '```', ''].join('\n')]

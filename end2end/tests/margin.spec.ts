@@ -1,9 +1,9 @@
 // Thread cards beside the text: highlighting, filters, reactions, edits and links to comments.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { card, confirmed, filterThreads } from '../fixtures/points.ts'
-import { boxOf, chooseMode, hydrated, selectPassage } from '../fixtures/proposal.ts'
-import { openInRead, prepareReading } from '../fixtures/reading.ts'
+import { card, confirmed, filterThreads } from '../fixtures/pages/points.ts'
+import { boxOf, chooseMode, hydrated, selectPassage } from '../fixtures/pages/proposal.ts'
+import { openInRead, prepareReading } from '../fixtures/setups/reading.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nThe ledger has one replica.\n'
 

@@ -1,11 +1,11 @@
 // A meeting: one person presents, and the others follow from another server process and from screens of other widths.
 import type { Locator, Page } from '@playwright/test'
-import { button, card, comment } from '../fixtures/points.ts'
-import { RestClient } from '../fixtures/program.ts'
-import { act, bar, boxOf, chooseMode, chooseText, hydrated } from '../fixtures/proposal.ts'
+import { button, card, comment } from '../fixtures/pages/points.ts'
+import { RestClient } from '../fixtures/clients/program.ts'
+import { act, bar, boxOf, chooseMode, chooseText, hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, collectErrors, expect, PASSWORD, test } from '../fixtures/quorum.ts'
-import type { QuorumServer } from '../fixtures/server.ts'
-import type { Servers } from '../fixtures/servers.ts'
+import type { QuorumServer } from '../fixtures/servers/server.ts'
+import type { Servers } from '../fixtures/servers/servers.ts'
 
 const FILLER = `${'The ledger keeps every entry for ten years, and nobody may change one after it is written. '.repeat(4)}\n\n`.repeat(8)
 const POINTS = [

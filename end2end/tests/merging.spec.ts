@@ -1,7 +1,7 @@
 // Merging during further edits: later edits move to a new proposal, and other proposals show what arrived.
-import { confirmMerge } from '../fixtures/merge.ts'
+import { confirmMerge } from '../fixtures/pages/merge.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { act, bar, editor, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { act, bar, editor, hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 test('a merge leaves out later edits and arrives in another proposal that changed the same lines', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]

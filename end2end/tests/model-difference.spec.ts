@@ -1,6 +1,6 @@
 // Architecture changes in a review: the diagram, the summary and the merge requirement.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openChecks } from '../fixtures/proposal.ts'
+import { hydrated, openChecks } from '../fixtures/pages/proposal.ts'
 
 test('a comparison shows architecture changes, and an error blocks the merge until it is accepted', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')

@@ -1,7 +1,7 @@
 // Client-side navigation announces the new page and moves the focus, as a full page load would.
 import type { Page } from '@playwright/test'
 import { expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, editor, hydrated } from '../fixtures/proposal.ts'
+import { bar, editor, hydrated } from '../fixtures/pages/proposal.ts'
 
 test('a new page is announced and focused, also when going back', async ({ team }) => {
   const { page } = await openAsAnn(team, '')

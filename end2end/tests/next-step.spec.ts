@@ -1,9 +1,9 @@
 // The page leads each person to their next step, and leaves nothing that they wrote or have to read behind.
 import type { Locator, Page } from '@playwright/test'
-import { button, card, comment } from '../fixtures/points.ts'
-import { bar, hydrated, openChecks, openVerdict, saved, sendForReview } from '../fixtures/proposal.ts'
+import { button, card, comment } from '../fixtures/pages/points.ts'
+import { bar, hydrated, openChecks, openVerdict, saved, sendForReview } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, open } from '../fixtures/review.ts'
+import { LEDGER, open } from '../fixtures/setups/review.ts'
 
 const filled = (page: Page): Locator => bar(page).locator('.acts .primary')
 

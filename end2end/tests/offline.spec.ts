@@ -1,11 +1,11 @@
 // Offline edits survive the page, and rejected edits leave the device only when the user chooses.
 import type { Locator, Page } from '@playwright/test'
-import { takeAccess } from '../fixtures/disruptions.ts'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
+import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
 import { audit, expect, test, type Person, type Role, type TestTeam } from '../fixtures/quorum.ts'
-import type { Design } from '../fixtures/program.ts'
-import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import type { Design } from '../fixtures/clients/program.ts'
+import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 const STORED_OFFLINE = /Offline, \d+ changes? kept on this device/
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'

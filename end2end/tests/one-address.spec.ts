@@ -1,5 +1,5 @@
 // Until its first merge a design is its first proposal: one address, and one title.
-import { bar, editor, hydrated, openForTwo, replaceWords, saved } from '../fixtures/proposal.ts'
+import { bar, editor, hydrated, openForTwo, replaceWords, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 test("a draft has the design's address and its heading as its title, and its links outlast the merge", async ({ team }) => {

@@ -1,9 +1,9 @@
 // A review can be used before its WebAssembly has started, and its cards rest until they are needed.
 import type { Page } from '@playwright/test'
-import { Hands } from '../fixtures/hands.ts'
-import { longDesign } from '../fixtures/long-design.ts'
-import { button, card, confirmed } from '../fixtures/points.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { longDesign } from '../fixtures/setups/long-design.ts'
+import { button, card, confirmed } from '../fixtures/pages/points.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 
 const highlighted = (page: Page): Promise<string[]> =>

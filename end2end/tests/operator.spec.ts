@@ -1,10 +1,10 @@
 // The operator's pages: providers, passwords and accounts.
 import type { Page } from '@playwright/test'
-import { endSession } from '../fixtures/disruptions.ts'
-import { arrive, hire, OPERATOR, REFUSED, test } from '../fixtures/company.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { endSession } from '../fixtures/network/disruptions.ts'
+import { arrive, hire, OPERATOR, REFUSED, test } from '../fixtures/servers/company.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
-import { startSession } from '../fixtures/rpc.ts'
+import { startSession } from '../fixtures/clients/rpc.ts'
 
 test('the operator tests a provider, and sees who is affected before turning passwords off', async ({ team, provider }) => {
   const ann = team.addMember('Ann')

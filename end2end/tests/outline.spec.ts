@@ -1,7 +1,7 @@
 // The outline beside a text: the current heading, navigation and narrow screens.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { editor, openForTwo } from '../fixtures/proposal.ts'
-import { openInRead } from '../fixtures/reading.ts'
+import { editor, openForTwo } from '../fixtures/pages/proposal.ts'
+import { openInRead } from '../fixtures/setups/reading.ts'
 
 test('the outline marks the current heading and collapses', async ({ team }) => {
   const paragraph = `${'Words to scroll past. '.repeat(150)}\n\n`

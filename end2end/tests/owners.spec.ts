@@ -1,8 +1,8 @@
 // Section owners: a group is asked to review a change to its section, and one member approves for it.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { createGroup } from '../fixtures/groups.ts'
-import { hydrated, openChecks, sendForReview } from '../fixtures/proposal.ts'
+import { createGroup } from '../fixtures/pages/groups.ts'
+import { hydrated, openChecks, sendForReview } from '../fixtures/pages/proposal.ts'
 
 test('a group that owns a section is asked automatically, and one member approves for it', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')

@@ -1,7 +1,7 @@
 // The command palette and the shortcut list, by keyboard, on desktop and phone, in light and dark.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, delayRequests, EVERY_VARIANT, test, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, editor, exportedText, hydrated, saved } from '../fixtures/proposal.ts'
+import { bar, editor, exportedText, hydrated, saved } from '../fixtures/pages/proposal.ts'
 
 /** Desktop and phone. */
 const WIDTHS = [1280, 390]

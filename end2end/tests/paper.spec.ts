@@ -1,7 +1,7 @@
 // Printing: the text without controls, including parts that were never scrolled into view.
 import { expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
-import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
+import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/setups/reading.ts'
 
 const TEXT = `# Ledger
 

@@ -1,8 +1,8 @@
 // Links to a passage: copied while reading or editing, and followed after the text changes.
 import type { Page } from '@playwright/test'
 import { audit, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
-import { chooseMode, hydrated, saved, selectPassage, typeAtEnd } from '../fixtures/proposal.ts'
-import { openInRead } from '../fixtures/reading.ts'
+import { chooseMode, hydrated, saved, selectPassage, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { openInRead } from '../fixtures/setups/reading.ts'
 
 const TEXT = '# Ledger\n\nIt is $a^2 + b$ to the letter.\n'
 

@@ -1,7 +1,7 @@
 // A passkey as the second factor, with Chromium's virtual authenticator.
 import type { Page } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, PASSWORD, signIn, test } from '../fixtures/quorum.ts'
 
 const EMAIL = 'ann@example.org'

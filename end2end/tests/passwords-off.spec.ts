@@ -1,8 +1,8 @@
 // With passwords switched off, only company sign-in and operators get in.
-import { hire, OPERATOR, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hire, OPERATOR, REFUSED, signInWithAcme, test } from '../fixtures/servers/company.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, PASSWORD, signIn } from '../fixtures/quorum.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 const OFF = 'Passwords are switched off on this Quorum.'
 

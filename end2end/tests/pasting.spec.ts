@@ -1,7 +1,7 @@
 // Pasting, cutting and replacing in the editor.
 import { expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { editor } from '../fixtures/proposal.ts'
-import { clear, openNewDesign, paste, savedText } from '../fixtures/new-design.ts'
+import { editor } from '../fixtures/pages/proposal.ts'
+import { clear, openNewDesign, paste, savedText } from '../fixtures/pages/new-design.ts'
 
 test('pasted text becomes Markdown', async ({ team }) => {
   const page = await openNewDesign(team)

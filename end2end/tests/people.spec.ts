@@ -1,9 +1,9 @@
 // Team members and their roles.
 import type { Locator, Page } from '@playwright/test'
-import { takeAccess } from '../fixtures/disruptions.ts'
-import { copyInvitation, peopleField, pick } from '../fixtures/picker.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
+import { copyInvitation, peopleField, pick } from '../fixtures/pages/picker.ts'
 import { delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 
 /** Rejected requests show up as console errors. */
 const REJECTED = /status of (403|404|409)/

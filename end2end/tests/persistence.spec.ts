@@ -1,7 +1,7 @@
 // Quorum asks the browser not to evict its storage, and Settings shows the answer.
 import type { BrowserContext } from '@playwright/test'
-import { writeUrl } from '../fixtures/device.ts'
-import { hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { writeUrl } from '../fixtures/pages/device.ts'
+import { hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 test('the browser is asked once there is a copy, and again only from Settings', async ({ team }) => {

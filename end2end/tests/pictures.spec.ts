@@ -1,10 +1,10 @@
 // Pictures: pasting, dropping and choosing them during remote edits, showing them, and rejected uploads.
 import type { Locator, Page } from '@playwright/test'
-import { button, card, compose, confirmed, openCard } from '../fixtures/points.ts'
+import { button, card, compose, confirmed, openCard } from '../fixtures/pages/points.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { insertFiles, delayUploads, dropFile, giveFiles, naturalWidth } from '../fixtures/picture.ts'
-import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu, writable } from '../fixtures/proposal.ts'
-import { open, openReview } from '../fixtures/review.ts'
+import { insertFiles, delayUploads, dropFile, giveFiles, naturalWidth } from '../fixtures/pages/picture.ts'
+import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu, writable } from '../fixtures/pages/proposal.ts'
+import { open, openReview } from '../fixtures/setups/review.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
 

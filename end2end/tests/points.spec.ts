@@ -1,13 +1,22 @@
 // A review as a list of points: the request, the authors' answers, and the reviewer's check of each.
 import type { Route } from '@playwright/test'
-import { cutRequests } from '../fixtures/disruptions.ts'
-import { pick } from '../fixtures/picker.ts'
-import { button, card, cards, comment, compose, confirmed, openCard, UNCONFIRMED } from '../fixtures/points.ts'
-import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
+import { pick } from '../fixtures/pages/picker.ts'
+import { button, card, cards, comment, compose, confirmed, openCard, UNCONFIRMED } from '../fixtures/pages/points.ts'
+import {
+  boxOf,
+  openChecks,
+  openSendDialog,
+  openVerdict,
+  saved,
+  selectPassage,
+  selectWords,
+  submitReview,
+} from '../fixtures/pages/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, LONG_PARAGRAPH, open, openReview } from '../fixtures/review.ts'
-import { LONG_DESIGN } from '../fixtures/rounds.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { LEDGER, LONG_PARAGRAPH, open, openReview } from '../fixtures/setups/review.ts'
+import { LONG_DESIGN } from '../fixtures/stories/rounds.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 test('a point goes back and forth over a slow and failing network, and "Not yet" reopens it with the review', async ({ team }) => {
   const { ann, rita } = await openReview(team, `${LEDGER}\n${LONG_PARAGRAPH}`)

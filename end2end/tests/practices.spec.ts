@@ -1,9 +1,9 @@
 // Templates and checklists: admins write them, designs start from them, and good answers allow the merge.
 import type { Locator, Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { audit } from '../fixtures/accessibility.ts'
-import { editor, exportedText, hydrated, openChecks, typeAtEnd } from '../fixtures/proposal.ts'
-import { createTemplate } from '../fixtures/templates.ts'
+import { audit } from '../fixtures/browser/accessibility.ts'
+import { editor, exportedText, hydrated, openChecks, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { createTemplate } from '../fixtures/pages/templates.ts'
 
 const LEDGER = `# Ledger
 

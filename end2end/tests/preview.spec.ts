@@ -1,7 +1,7 @@
 // Live preview: diagrams beside their source, and clicks that land where they point.
 import type { Locator, Page } from '@playwright/test'
 import { expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { boxOf, editor, exportedText, saved } from '../fixtures/proposal.ts'
+import { boxOf, editor, exportedText, saved } from '../fixtures/pages/proposal.ts'
 
 test('a diagram and a formula preview during typing and keep their last valid rendering', async ({ team }) => {
   const diagram = (last: string): string => `\`\`\`mermaid\nflowchart LR\n  first --> ${last}\n\`\`\`\n`

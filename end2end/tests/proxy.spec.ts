@@ -1,10 +1,10 @@
 // Quorum behind a proxy that limits the size of requests.
 import type { Page } from '@playwright/test'
-import type { Gateway } from '../fixtures/gateway.ts'
-import { insertFiles } from '../fixtures/picture.ts'
-import { editor, hydrated, saved } from '../fixtures/proposal.ts'
+import type { Gateway } from '../fixtures/network/gateway.ts'
+import { insertFiles } from '../fixtures/pages/picture.ts'
+import { editor, hydrated, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test as base } from '../fixtures/quorum.ts'
-import { startSession } from '../fixtures/rpc.ts'
+import { startSession } from '../fixtures/clients/rpc.ts'
 
 const PROXY_LIMIT = /A proxy in front of Quorum refused this as too large\. Ask the operator .* client_max_body_size/
 

@@ -1,11 +1,11 @@
 // A rendered text: formulas, footnote previews, glossary terms and enlarged diagrams.
 import type { Page } from '@playwright/test'
-import { cutRequests } from '../fixtures/disruptions.ts'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
-import { confirmed } from '../fixtures/points.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
+import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { boxOf, chooseMode, editor, hydrated } from '../fixtures/proposal.ts'
-import { cardsLoaded, CODE_AND_DIAGRAM, openInRead, prepareReading } from '../fixtures/reading.ts'
+import { boxOf, chooseMode, editor, hydrated } from '../fixtures/pages/proposal.ts'
+import { cardsLoaded, CODE_AND_DIAGRAM, openInRead, prepareReading } from '../fixtures/setups/reading.ts'
 
 const TEXT = `# Ledger
 

@@ -1,7 +1,7 @@
 // Rehearsing a component's failure on the architecture diagram, and saving the result in a thread.
-import { confirmed } from '../fixtures/points.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { chooseText, hydrated } from '../fixtures/proposal.ts'
+import { chooseText, hydrated } from '../fixtures/pages/proposal.ts'
 
 const TEXT = `# Shop
 

@@ -1,7 +1,7 @@
 // Requesting a review with a due date, and declining it.
-import { pick } from '../fixtures/picker.ts'
+import { pick } from '../fixtures/pages/picker.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
+import { hydrated, openChecks, openVerdict } from '../fixtures/pages/proposal.ts'
 
 test('a review request with a due date is declined with a reason, and the author is told to ask someone else', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]

@@ -1,8 +1,8 @@
 // After a restore from a backup, an operator opens the server, browsers send back the text that the backup lacks, and an admin names its authors.
 import { readFile } from 'node:fs/promises'
 import { audit, expect, freshServer, test as base } from '../fixtures/quorum.ts'
-import { storedCopies, writeUrl } from '../fixtures/device.ts'
-import { editor, exportedText, hydrated, openChecks, openVerdict, saved, status, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { storedCopies, writeUrl } from '../fixtures/pages/device.ts'
+import { editor, exportedText, hydrated, openChecks, openVerdict, saved, status, submitReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 // A restore replaces the whole database, so no other test shares this server.
 const test = base.extend({ quorum: [freshServer, { scope: 'worker' }] })

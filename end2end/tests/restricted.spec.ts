@@ -1,13 +1,13 @@
 // Share, and what restricting a design does to the open pages and the device of a member who is not among its readers.
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { takeAccess } from '../fixtures/disruptions.ts'
-import { storedCopies, writeUrl } from '../fixtures/device.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { editor, hydrated, saved, status, typeAtEnd, writable } from '../fixtures/proposal.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
+import { storedCopies, writeUrl } from '../fixtures/pages/device.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { editor, hydrated, saved, status, typeAtEnd, writable } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { participant, restrictToListed, share } from '../fixtures/share.ts'
-import { callAs } from '../fixtures/rpc.ts'
+import { participant, restrictToListed, share } from '../fixtures/pages/share.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
 
 const SECRET = /zanzibar/i
 const TEXT = '# Zanzibar merger\n\nThe takeover of Zanzibar builds on D-1.\n\n```architecture\nservice zanzibar "Zanzibar"\n```\n'

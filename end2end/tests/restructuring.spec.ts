@@ -2,7 +2,7 @@
 import { Replica } from '../../app/editor/test/support/replica.ts'
 import { FIRST_TEXT, restructure } from '../../app/editor/test/support/restructuring.ts'
 import { expect, PASSWORD, test } from '../fixtures/quorum.ts'
-import { commenting, connections } from '../fixtures/replicas.ts'
+import { commenting, connections } from '../fixtures/clients/replicas.ts'
 
 const FIRST_SEED = Number(process.env.QUORUM_SEED ?? 1)
 const GAMES = Number(process.env.QUORUM_GAMES ?? 6)

@@ -1,10 +1,10 @@
 // A reload, Back and Forward return to the passage that was being read.
-import { Hands } from '../fixtures/hands.ts'
-import { longDesign } from '../fixtures/long-design.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { longDesign } from '../fixtures/setups/long-design.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { open } from '../fixtures/review.ts'
-import { LINE } from '../fixtures/screen.ts'
+import { open } from '../fixtures/setups/review.ts'
+import { LINE } from '../fixtures/browser/screen.ts'
 
 const DESIGN = longDesign(() => undefined, true)
 

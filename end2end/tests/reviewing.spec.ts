@@ -1,8 +1,8 @@
 // Reviewing a revision: marking sections as viewed and commenting in place.
 import { expect, test } from '../fixtures/quorum.ts'
-import { button, card, confirmed } from '../fixtures/points.ts'
-import { chooseText, hydrated, selectPassage } from '../fixtures/proposal.ts'
-import { LONG_PARAGRAPH } from '../fixtures/review.ts'
+import { button, card, confirmed } from '../fixtures/pages/points.ts'
+import { chooseText, hydrated, selectPassage } from '../fixtures/pages/proposal.ts'
+import { LONG_PARAGRAPH } from '../fixtures/setups/review.ts'
 import type { Page } from '@playwright/test'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Costs\n\nA disk a year.\n'

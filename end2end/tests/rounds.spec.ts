@@ -1,8 +1,8 @@
 // Two review rounds on a long design: ten points are made, answered, and checked with one key each.
 import { EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
-import { open, openReview } from '../fixtures/review.ts'
-import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/rounds.ts'
-import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
+import { open, openReview } from '../fixtures/setups/review.ts'
+import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/stories/rounds.ts'
+import { KeyboardUser, MouseUser } from '../fixtures/pages/user.ts'
 
 for (const [how, User, design, isVariant] of [
   ['with a mouse', MouseUser, EVERY_VARIANT ? FULL_DESIGN : LONG_DESIGN, false],

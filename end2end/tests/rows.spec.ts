@@ -1,8 +1,8 @@
 // Table rows stay rows when they are moved.
 import type { Page } from '@playwright/test'
-import { boxOf, chooseText, editor, exportedText, openForTwo, saved } from '../fixtures/proposal.ts'
+import { boxOf, chooseText, editor, exportedText, openForTwo, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { open } from '../fixtures/review.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 const table = (...jobs: string[]): string => ['# Jobs', '', '| Job | Retries |', '| --- | --- |', ...jobs.map((job) => `| ${job} |`), ''].join('\n')
 const TEXT = table('sync | 1', 'report | 2', 'purge | 3')

@@ -1,10 +1,10 @@
 // The main story through the accessibility tree: a second round, a merge, a "Why?" and typing.
-import { continueAs } from '../fixtures/continue-as.ts'
-import { confirmed } from '../fixtures/points.ts'
-import { hydrated, saved } from '../fixtures/proposal.ts'
+import { continueAs } from '../fixtures/pages/continue-as.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
+import { hydrated, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { setUp } from '../fixtures/sample.ts'
-import { ScreenReader } from '../fixtures/screen-reader.ts'
+import { setUp } from '../fixtures/setups/sample.ts'
+import { ScreenReader } from '../fixtures/browser/screen-reader.ts'
 
 test('comments, changes and "Saved" are announced, and each is reached from its passage', async ({ servers }) => {
   const server = await servers.start()

@@ -1,6 +1,6 @@
 // A search result opens at its place: a passage, a thread or a review. A draft meets what was decided before.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
 const PASSAGE = '订单服务使用消息队列保存数据。使用Redis集群'
 const TEXT = `# Orders\n\n${'Filler.\n\n'.repeat(60)}## Storage\n\n${PASSAGE}\n`

@@ -1,10 +1,10 @@
 // The fixture excuses the failed requests that a test causes, and nothing else.
 import type { Page } from '@playwright/test'
-import { forwardWithDelays } from '../fixtures/delays.ts'
-import { endSession, expectNoSilentSignOut, takeAccess } from '../fixtures/disruptions.ts'
-import { freePort } from '../fixtures/port.ts'
+import { forwardWithDelays } from '../fixtures/network/delays.ts'
+import { endSession, expectNoSilentSignOut, takeAccess } from '../fixtures/network/disruptions.ts'
+import { freePort } from '../fixtures/servers/port.ts'
 import { collectErrors, delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { Servers } from '../fixtures/servers.ts'
+import { Servers } from '../fixtures/servers/servers.ts'
 
 test('pages that keep loading report nothing when their server is interrupted or ended', async ({ browser }) => {
   const servers = new Servers(browser)

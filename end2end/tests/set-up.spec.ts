@@ -1,7 +1,7 @@
 // The link that the server prints: its code never stays in an address, and the form also works without it.
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { collectErrors, expect, test } from '../fixtures/quorum.ts'
-import { setUp } from '../fixtures/sample.ts'
+import { setUp } from '../fixtures/setups/sample.ts'
 
 test('a stale link asks for the code, a failed sample can be tried again, and an old link leads to the sign-in', { tag: '@prove' }, async ({
   servers,

@@ -1,11 +1,11 @@
 // Signing in and out: passwords, sessions and single-use links.
 import type { Locator, Page, Request } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { endSession } from '../fixtures/disruptions.ts'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { endSession } from '../fixtures/network/disruptions.ts'
+import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Role, type TestTeam, type Visitor } from '../fixtures/quorum.ts'
-import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
-import { callAs, startSession } from '../fixtures/rpc.ts'
+import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { callAs, startSession } from '../fixtures/clients/rpc.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'
 

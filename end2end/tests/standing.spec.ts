@@ -1,11 +1,11 @@
 // A design's life after its merge, with a real mouse and keys: it is corrected, built, amended, checked again, replaced and reinstated.
 import type { Locator, Page } from '@playwright/test'
-import { audit } from '../fixtures/accessibility.ts'
-import { filterBy, rows } from '../fixtures/design-list.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { confirmMerge, mergeDialog } from '../fixtures/merge.ts'
-import { button } from '../fixtures/points.ts'
-import { bar, hydrated } from '../fixtures/proposal.ts'
+import { audit } from '../fixtures/browser/accessibility.ts'
+import { filterBy, rows } from '../fixtures/pages/design-list.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { confirmMerge, mergeDialog } from '../fixtures/pages/merge.ts'
+import { button } from '../fixtures/pages/points.ts'
+import { bar, hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })

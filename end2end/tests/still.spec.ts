@@ -1,12 +1,12 @@
 // Scroll and focus on a long design, with a real wheel, mouse and keys. `walk.spec.ts` makes the same gestures at random.
-import { cutRequests } from '../fixtures/disruptions.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { longDesign } from '../fixtures/long-design.ts'
-import { button, card } from '../fixtures/points.ts'
-import { act, bar, editor, exportedText, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { cutRequests } from '../fixtures/network/disruptions.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { longDesign } from '../fixtures/setups/long-design.ts'
+import { button, card } from '../fixtures/pages/points.ts'
+import { act, bar, editor, exportedText, hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { delayRequests, expect, test } from '../fixtures/quorum.ts'
-import { open, openReview } from '../fixtures/review.ts'
-import { LINE } from '../fixtures/screen.ts'
+import { open, openReview } from '../fixtures/setups/review.ts'
+import { LINE } from '../fixtures/browser/screen.ts'
 
 /** The passage of part 32 comes just after a diagram. */
 const DESIGN = longDesign((part) => (part === 32 ? 'The timeout is 30 seconds.' : undefined), true)

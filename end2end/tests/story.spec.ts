@@ -1,13 +1,13 @@
 // The main workflow, with a real mouse and keys: a new team writes a design, reviews it in three rounds, amends it and finds what holds today.
 import type { Locator, Page } from '@playwright/test'
-import { addGroup } from '../fixtures/groups.ts'
-import { Hands } from '../fixtures/hands.ts'
-import { mergeDialog, openRecord } from '../fixtures/merge.ts'
-import { copyInvitation, peopleField } from '../fixtures/picker.ts'
-import { button, card, confirmed } from '../fixtures/points.ts'
-import { bar, editor, hydrated, SEND, saved } from '../fixtures/proposal.ts'
+import { addGroup } from '../fixtures/pages/groups.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { mergeDialog, openRecord } from '../fixtures/pages/merge.ts'
+import { copyInvitation, peopleField } from '../fixtures/pages/picker.ts'
+import { button, card, confirmed } from '../fixtures/pages/points.ts'
+import { bar, editor, hydrated, SEND, saved } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD, type TestTeam, test } from '../fixtures/quorum.ts'
-import { participant, share } from '../fixtures/share.ts'
+import { participant, share } from '../fixtures/pages/share.ts'
 
 const TEXT = `# Trials
 

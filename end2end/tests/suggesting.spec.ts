@@ -1,8 +1,8 @@
 // Suggestions are shown to editors, and do not change the text until one of them accepts.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { filterThreads, openCard } from '../fixtures/points.ts'
-import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, selectWords, status, typeAtEnd } from '../fixtures/proposal.ts'
-import { open } from '../fixtures/review.ts'
+import { filterThreads, openCard } from '../fixtures/pages/points.ts'
+import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, selectWords, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { open } from '../fixtures/setups/review.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n'
 

@@ -1,7 +1,7 @@
 // A team's settings: rows that save themselves, with scripts, before they have loaded, and without them.
 import type { Locator, Page } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { openDialog } from '../fixtures/pages/dialogs.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 
 const row = (page: Page, label: string): Locator => page.locator('.setting').filter({ has: page.getByText(label, { exact: true }) })

@@ -1,7 +1,7 @@
 // Two browsers editing one text: concurrently, offline and across restarts.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { editor, exportedText, openForTwo, saved, selectWords, status, typeAtEnd, writable } from '../fixtures/proposal.ts'
+import { editor, exportedText, openForTwo, saved, selectWords, status, typeAtEnd, writable } from '../fixtures/pages/proposal.ts'
 
 test('concurrent and offline edits reach both browsers and the server', { tag: '@main' }, async ({ team }) => {
   const { ann, bo: ben } = await openForTwo(team, 'Begin.\n', 'editor')

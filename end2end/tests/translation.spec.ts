@@ -1,8 +1,8 @@
 // The browser's translation, simulated by replacing text nodes as Chrome does.
 import type { Page } from '@playwright/test'
-import { Hands } from '../fixtures/hands.ts'
-import { confirmed } from '../fixtures/points.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { confirmed } from '../fixtures/pages/points.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is **written** twice.\n\nOne table holds the entries.\n'

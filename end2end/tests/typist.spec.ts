@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { picker } from '../fixtures/random.ts'
-import { editor, exportedText, openForTwo } from '../fixtures/proposal.ts'
+import { editor, exportedText, openForTwo } from '../fixtures/pages/proposal.ts'
 
 const MINUTES = Number(process.env.QUORUM_TYPIST_MINUTES ?? 1)
 const SEED = Number(process.env.QUORUM_SEED ?? 1)

@@ -2,8 +2,8 @@
 import { createHash, randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { hydrated } from '../fixtures/proposal.ts'
-import { RestClient } from '../fixtures/program.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
+import { RestClient } from '../fixtures/clients/program.ts'
 import { expect, PASSWORD, signIn, test } from '../fixtures/quorum.ts'
 
 const MIGRATIONS = path.resolve(import.meta.dirname, '../../migrations')

@@ -1,9 +1,9 @@
 // A verdict is only ever about the frozen revision on the screen.
 import type { Locator, Page } from '@playwright/test'
-import { button } from '../fixtures/points.ts'
-import { bar, chooseMode, chooseText, editor, hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
+import { button } from '../fixtures/pages/points.ts'
+import { bar, chooseMode, chooseText, editor, hydrated, openChecks, openVerdict } from '../fixtures/pages/proposal.ts'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { LEDGER, open } from '../fixtures/review.ts'
+import { LEDGER, open } from '../fixtures/setups/review.ts'
 
 const text = (page: Page): Locator => page.getByRole('article', { name: 'Text', exact: true })
 

@@ -1,11 +1,11 @@
 // Random gestures on a long design, as its reviewer and as its author. The page holds still, and nothing typed is lost or doubled.
-import { Colleague } from '../fixtures/colleague.ts'
-import { longDesign } from '../fixtures/long-design.ts'
-import { exportedText, saved } from '../fixtures/proposal.ts'
+import { Colleague } from '../fixtures/clients/colleague.ts'
+import { longDesign } from '../fixtures/setups/long-design.ts'
+import { exportedText, saved } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { picker } from '../fixtures/random.ts'
-import { open } from '../fixtures/review.ts'
-import { Walker } from '../fixtures/walk.ts'
+import { open } from '../fixtures/setups/review.ts'
+import { Walker } from '../fixtures/stories/walk.ts'
 
 /** With this seed, a comment reaches the author just when the cards are the first to ask for the list of threads. */
 const SEED = Number(process.env.QUORUM_SEED ?? 501776387)

@@ -1,8 +1,8 @@
 // The accepted design explains itself: "Why?", Ask, and changes proposed at a passage, which see the same history.
 import type { Page } from '@playwright/test'
-import { button } from '../fixtures/points.ts'
-import type { Proposal } from '../fixtures/program.ts'
-import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
+import { button } from '../fixtures/pages/points.ts'
+import type { Proposal } from '../fixtures/clients/program.ts'
+import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 
 const TEXT = `# Keys\n\n${'Filler.\n\n'.repeat(40)}## Goals\n\nRepeating a payment is harmless for 24 hours.\n\nOne table holds the keys.\n`

@@ -1,6 +1,6 @@
 // Saved text that is deleted comes back: from History, and by undo after a visit to another view.
-import { chooseMode, chooseText, editor, exportedText, openForTwo, saved, typeAtEnd } from '../fixtures/proposal.ts'
-import { storedCopies } from '../fixtures/device.ts'
+import { chooseMode, chooseText, editor, exportedText, openForTwo, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { storedCopies } from '../fixtures/pages/device.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n'

@@ -1,7 +1,7 @@
 // Editor features: menus, tables, formatting, and the preview of maths and footnotes.
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { chooseMode, editor, exportedText, hydrated, saved, selectPassage, status, typeForMenu } from '../fixtures/proposal.ts'
-import { clear, leaveList, openNewDesign, paste, savedText } from '../fixtures/new-design.ts'
+import { chooseMode, editor, exportedText, hydrated, saved, selectPassage, status, typeForMenu } from '../fixtures/pages/proposal.ts'
+import { clear, leaveList, openNewDesign, paste, savedText } from '../fixtures/pages/new-design.ts'
 
 test('the / menu is used by keyboard', async ({ team }) => {
   const page = await openNewDesign(team)

@@ -1,9 +1,9 @@
 // A team's first year: a new name, a leaver with an heir, a new hire with her address, a moved design and an erased person.
 import type { Locator, Page } from '@playwright/test'
-import { RestClient } from '../fixtures/program.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { RestClient } from '../fixtures/clients/program.ts'
+import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
-import { restrictToListed } from '../fixtures/share.ts'
+import { restrictToListed } from '../fixtures/pages/share.ts'
 
 const OPERATOR = 'operator@example.org'
 const LEAVER = 'Lea Quaxley'

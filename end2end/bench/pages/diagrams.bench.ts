@@ -1,7 +1,7 @@
 // Times real key presses beside 20 diagrams of 50 boxes, while those are still being drawn.
 import type { Page } from '@playwright/test'
-import { compose } from '../../fixtures/points.ts'
-import { hydrated, writable } from '../../fixtures/proposal.ts'
+import { compose } from '../../fixtures/pages/points.ts'
+import { hydrated, writable } from '../../fixtures/pages/proposal.ts'
 import { test } from '../../fixtures/quorum.ts'
 import { printRow } from './common.ts'
 

@@ -1,7 +1,7 @@
 // A network with a fixed round trip, below the browser so that sockets and the service worker have it too.
 import { once } from 'node:events'
 import net from 'node:net'
-import { relay } from '../../fixtures/delays.ts'
+import { relay } from '../../fixtures/network/delays.ts'
 
 export const network = { roundTripMs: 0 }
 

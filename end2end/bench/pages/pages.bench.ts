@@ -3,7 +3,7 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import path from 'node:path'
 import type { BrowserContext, CDPSession, Page } from '@playwright/test'
 import { test, type TestTeam } from '../../fixtures/quorum.ts'
-import { hydrated, saved } from '../../fixtures/proposal.ts'
+import { hydrated, saved } from '../../fixtures/pages/proposal.ts'
 import { call, inNewContext, longText, printRow, repeat, RUNS } from './common.ts'
 
 const KEYS = 60

@@ -1,9 +1,9 @@
 // Times the gestures of a review, on the same machine and over a network.
 import type { BrowserContext, Page } from '@playwright/test'
-import { button, compose } from '../../fixtures/points.ts'
-import { bar, hydrated } from '../../fixtures/proposal.ts'
+import { button, compose } from '../../fixtures/pages/points.ts'
+import { bar, hydrated } from '../../fixtures/pages/proposal.ts'
 import { test as base } from '../../fixtures/quorum.ts'
-import { QuorumServer } from '../../fixtures/server.ts'
+import { QuorumServer } from '../../fixtures/servers/server.ts'
 import { inNewContext, printRow, repeat } from './common.ts'
 import { forwardWithRoundTrip, network } from './network.ts'
 import { firstRound, type SecondRound, secondRound } from './second-round.ts'
