@@ -3,56 +3,26 @@
 //! [`parse::parse_model`] builds a [`Model`] from a text, and [`analysis::Analysis`] analyses it. The language is documented in
 //! `docs/architecture-language.md`.
 
-pub mod analysis;
-pub mod attributes;
-pub mod availability;
-pub mod block;
-pub mod compare;
-pub mod completion;
-pub mod compose;
-pub mod delivery;
-pub mod diagram;
-pub mod edit;
-pub mod finding;
-pub mod format;
-pub mod joined;
-pub mod loss;
-pub mod mermaid;
-pub mod occurrences;
-pub mod overview;
-pub mod parse;
-pub mod property;
-pub mod question;
-pub mod recovery;
-pub mod report;
-pub mod rules;
-pub mod sentence;
-pub mod sequence;
-pub mod simulation;
-pub mod span;
-pub mod touched;
-pub mod tour;
-
-mod budget;
-mod calls;
-mod corrections;
-mod decimal;
-mod defaults;
-mod faults;
-mod graph;
-mod layout;
-mod neighbourhood;
-mod suggest;
-mod token;
-mod walk;
-mod watchers;
+mod combining;
+mod conversion;
+mod language;
+mod reliability;
+mod views;
 
 #[cfg(test)]
 mod arbitrary;
 
-pub use budget::on_progress;
+pub use combining::{compare, joined, touched};
+pub use conversion::{compose, mermaid, sequence};
+pub use language::{attributes, block, completion, edit, format, occurrences, parse, property, span};
+pub use reliability::budget::on_progress;
+pub use reliability::{analysis, availability, delivery, finding, loss, question, recovery, rules, simulation};
+pub use views::{diagram, overview, report, sentence, tour};
 
 use attributes::Attributes;
+use language::{corrections, decimal, suggest, token};
+use reliability::{budget, calls, faults, graph, walk, watchers};
+use views::layout;
 
 /// Everything that one text's blocks describe. Elements refer to each other by their index in these lists.
 #[derive(Clone, Debug, Default, PartialEq)]

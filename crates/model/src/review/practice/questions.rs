@@ -24,7 +24,7 @@ pub struct BuiltInQuestion {
 
 /// What a design's architecture can prove about a question.
 ///
-/// The fields are the name of the problem, in the singular, and the rules in `crates/architecture/src/rules` that find it.
+/// The fields are the name of the problem, in the singular, and the rules in `crates/architecture/src/reliability/rules` that find it.
 pub enum ModelEvidence {
     /// The architecture says nothing about it.
     Silent,

@@ -1,0 +1,5 @@
+//! Several models together: two versions of a design, or all designs of a team.
+
+pub mod compare;
+pub mod joined;
+pub mod touched;
