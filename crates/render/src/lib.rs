@@ -239,7 +239,7 @@ fn to_bytes(old: &str, new: &str, ranges: &[RangePair]) -> Vec<Hunk> {
 
 /// A replacement: deletes `delete` UTF-16 units at `at` and inserts `insert` there. Positions refer to the text before any edit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TextEdit {
+pub struct Splice {
     /// UTF-16 offset in the old text.
     pub at: u32,
     /// UTF-16 units removed.
@@ -248,12 +248,12 @@ pub struct TextEdit {
 }
 
 /// Returns the word-level edits that turn one text into the other, in ascending order. Never splits a character or surrogate pair.
-pub fn edits(from: &str, to: &str) -> Vec<TextEdit> {
+pub fn edits(from: &str, to: &str) -> Vec<Splice> {
     edits::between(from, to)
 }
 
 /// Like [`edits`], but leaves the characters in place that a changed word keeps at its start and end.
-pub fn narrow_edits(from: &str, to: &str) -> Vec<TextEdit> {
+pub fn narrow_edits(from: &str, to: &str) -> Vec<Splice> {
     edits::narrow(from, to)
 }
 

@@ -10,7 +10,7 @@ use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use super::peer::{CloseReason, PeerIdentity, SinkGuard};
-use super::{AnchorRange, CommittedText, Riders, RoomError, ServerEdit};
+use super::{AnchorRange, CommittedText, EditTransaction, RoomError, ServerEdit};
 
 /// The channel for a room's response.
 pub type Reply<T> = oneshot::Sender<Result<T, RoomError>>;
@@ -35,7 +35,7 @@ pub enum RoomEvent {
     /// Requests the committed text.
     Read(Reply<CommittedText>),
     /// Requests a server edit.
-    Edit(ServerEdit, Option<Arc<dyn Riders>>, Reply<i64>),
+    Edit(ServerEdit, Option<Arc<dyn EditTransaction>>, Reply<i64>),
     /// Requests the offsets of ranges.
     Resolve(Vec<AnchorRange>, Reply<(CommittedText, ResolvedRanges)>),
     /// Requests relative positions in the text at a seq. The reply is `None` if the text has changed since.

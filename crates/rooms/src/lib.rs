@@ -11,7 +11,7 @@
 //!    behind is disconnected.
 //! 5. Later, compaction replaces rows of the log with a snapshot (`compact.rs`).
 //!
-//! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`riders.rs`).
+//! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`transaction.rs`).
 //!
 //! A page also reports which text it has moved, so that colleagues' edits and comments can follow (`room/moving.rs`).
 //!
@@ -59,7 +59,6 @@ pub mod reconcile;
 mod registry;
 mod remote_changes;
 mod remote_message;
-mod riders;
 mod room;
 mod roster;
 pub mod scan;
@@ -67,6 +66,7 @@ mod server_edit;
 mod session;
 pub mod token_bucket;
 mod trail;
+mod transaction;
 pub mod unsent;
 pub mod varint;
 pub mod websocket;
@@ -77,8 +77,8 @@ pub use limits::Limits;
 pub use model::anchor::AnchorRange;
 pub use peer::{CloseReason, Peer, PeerIdentity, PeerSink};
 pub use reconcile::IncomingVersion;
-pub use riders::{PendingEdit, Riders};
 pub use server_edit::{RangeReplacement, ServerEdit, TextChange};
+pub use transaction::{EditTransaction, PendingEdit};
 
 /// The limit on concurrent checkpoint and snapshot writes, because each holds a copy of its document.
 const MAX_CONCURRENT_SAVES: usize = 2;
@@ -120,7 +120,7 @@ pub enum RoomError {
     /// The room dropped the edit together with an earlier edit that was refused. Nothing was changed.
     #[error("the edit was dropped")]
     Dropped,
-    /// The edit's riders refused the edit.
+    /// The edit's transaction refused the edit.
     #[error(transparent)]
     Refused(AppError),
     /// The stored bytes cannot be decoded. Nothing was overwritten.

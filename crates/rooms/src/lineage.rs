@@ -26,14 +26,14 @@ pub fn advance(state: &[u8], text: &str, client: u64) -> Result<VersionStep, Dam
 }
 
 /// Applies edits (in ascending order) to `state` as `client` and returns the update.
-pub fn edit(state: &[u8], edits: &[render::TextEdit], client: u64) -> Result<Vec<u8>, Damaged> {
+pub fn edit(state: &[u8], edits: &[render::Splice], client: u64) -> Result<Vec<u8>, Damaged> {
     Ok(apply_edits(&open(state, client)?, edits))
 }
 
 /// Returns an update by `client` that leaves only a deleted character.
 pub fn mark(state: &[u8], client: u64) -> Result<Vec<u8>, Damaged> {
     let (insert, delete) =
-        (render::TextEdit { at: 0, delete: 0, insert: " ".into() }, render::TextEdit { at: 0, delete: 1, insert: String::new() });
+        (render::Splice { at: 0, delete: 0, insert: " ".into() }, render::Splice { at: 0, delete: 1, insert: String::new() });
     // Edits are applied from the last to the first.
     edit(state, &[delete, insert], client)
 }
@@ -70,7 +70,7 @@ fn open(state: &[u8], client: u64) -> Result<Doc, Damaged> {
 }
 
 /// Applies edits to a document and returns them as one update.
-fn apply_edits(doc: &Doc, edits: &[render::TextEdit]) -> Vec<u8> {
+fn apply_edits(doc: &Doc, edits: &[render::Splice]) -> Vec<u8> {
     let content = doc.get_or_insert_text(ROOT);
     let mut edit = doc.transact_mut();
     // Work backwards so that earlier offsets, which refer to the old text, stay valid.

@@ -43,8 +43,8 @@ impl QueueEntry {
         self.row.as_ref().map_or(0, |row| row.bytes.len() + row.replaced_text.as_ref().map_or(0, |before| before.text.len()))
     }
 
-    pub fn has_riders(&self) -> bool {
-        self.row.as_ref().is_some_and(|row| row.riders.is_some())
+    pub fn has_own_transaction(&self) -> bool {
+        self.row.as_ref().is_some_and(|row| row.transaction.is_some())
     }
 
     /// Answers the requests that wait for its seq.
@@ -94,9 +94,9 @@ impl EditQueue {
         self.waiting.is_empty() && self.in_flight.is_empty()
     }
 
-    /// Returns whether an uncommitted edit has riders.
-    pub fn has_riders(&self) -> bool {
-        self.in_flight.iter().chain(&self.waiting).any(QueueEntry::has_riders)
+    /// Returns whether an uncommitted edit has its own transaction.
+    pub fn has_own_transaction(&self) -> bool {
+        self.in_flight.iter().chain(&self.waiting).any(QueueEntry::has_own_transaction)
     }
 
     /// Answers the requests for the entries that are being committed.
@@ -144,14 +144,14 @@ impl EditQueue {
         self.in_flight.iter_mut().chain(&mut self.waiting)
     }
 
-    /// Marks the next batch of entries as in flight and returns its rows, which may be empty. An entry with riders is a batch of its own.
+    /// Marks the next batch of entries as in flight and returns its rows, which may be empty. An entry with its own transaction goes alone.
     pub fn start_batch(&mut self) -> Vec<PendingRow> {
         let (mut rows, mut bytes) = (Vec::new(), 0);
         // A repair is committed together with the edit that it repairs.
         let is_merge = |entry: &QueueEntry| entry.row.as_ref().is_some_and(|row| row.merge.is_some());
         while (rows.len() < MAX_BATCH_ROWS && bytes < MAX_BATCH_BYTES) || self.waiting.front().is_some_and(is_merge) {
             let first = self.in_flight.first();
-            let joins = |entry: &mut QueueEntry| first.is_none_or(|first| !first.has_riders() && !entry.has_riders());
+            let joins = |entry: &mut QueueEntry| first.is_none_or(|first| !first.has_own_transaction() && !entry.has_own_transaction());
             let Some(entry) = self.waiting.pop_front_if(joins) else { break };
             bytes += entry.size();
             rows.extend(entry.row.clone());

@@ -234,7 +234,7 @@ impl Room {
                 Ok(())
             }
             RoomEvent::Read(reply) => self.read(reply),
-            RoomEvent::Edit(edit, riders, reply) => self.edit(edit, riders, reply).await,
+            RoomEvent::Edit(edit, transaction, reply) => self.edit(edit, transaction, reply).await,
             RoomEvent::Resolve(ranges, reply) => self.resolve(ranges, reply),
             RoomEvent::Anchor(seq, offsets, reply) => self.anchor(seq, &offsets, reply),
             RoomEvent::State(state, asked_at, reply) => {

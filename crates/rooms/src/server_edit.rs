@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 
 use crate::event::RoomEvent;
-use crate::{AnchorRange, IncomingVersion, Riders, RoomError, Rooms};
+use crate::{AnchorRange, EditTransaction, IncomingVersion, RoomError, Rooms};
 
 /// An edit is rarely dropped twice, because each drop needs another edit that is refused at that moment.
 const MAX_EDIT_ATTEMPTS: usize = 3;
@@ -55,25 +55,35 @@ impl Rooms {
         self.edit_with(document, edit, None).await
     }
 
-    /// Does the same, and commits the edit together with its riders. An edit that changes nothing and has no cause is dropped with them.
-    pub async fn edit_with(&self, document: ProposalId, edit: ServerEdit, riders: Option<Arc<dyn Riders>>) -> Result<i64, RoomError> {
+    /// Does the same, and commits the edit in `transaction`. That never runs for an edit that changes nothing and has no cause.
+    pub async fn edit_with(
+        &self,
+        document: ProposalId,
+        edit: ServerEdit,
+        transaction: Option<Arc<dyn EditTransaction>>,
+    ) -> Result<i64, RoomError> {
         for _ in 1..MAX_EDIT_ATTEMPTS {
-            match self.try_edit(document, edit.clone(), riders.clone()).await {
+            match self.try_edit(document, edit.clone(), transaction.clone()).await {
                 Err(RoomError::Dropped) => {}
                 result => return result,
             }
         }
-        self.try_edit(document, edit, riders).await
+        self.try_edit(document, edit, transaction).await
     }
 
-    async fn try_edit(&self, document: ProposalId, edit: ServerEdit, riders: Option<Arc<dyn Riders>>) -> Result<i64, RoomError> {
+    async fn try_edit(
+        &self,
+        document: ProposalId,
+        edit: ServerEdit,
+        transaction: Option<Arc<dyn EditTransaction>>,
+    ) -> Result<i64, RoomError> {
         if let Some(cause) = &edit.cause
             && let Some(seq) = db::log::find_seq_by_cause(&self.0.db, document, cause).await.map_err(|_| RoomError::Unavailable)?
         {
             return Ok(seq);
         }
         let (reply, response) = oneshot::channel();
-        self.send(document, RoomEvent::Edit(edit, riders, reply)).await.ok_or(RoomError::Unavailable)?;
+        self.send(document, RoomEvent::Edit(edit, transaction, reply)).await.ok_or(RoomError::Unavailable)?;
         match timeout(self.0.limits.commit_timeout, response).await {
             Ok(Ok(result)) => result,
             _ => Err(RoomError::Unconfirmed),

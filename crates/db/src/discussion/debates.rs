@@ -1,6 +1,6 @@
 //! The threads of a design's merged proposals, which explain its accepted text.
 
-use model::debate::Standing;
+use model::debate::DebateStatus;
 use model::ids::{DesignId, ProposalId, ThreadId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
@@ -21,7 +21,7 @@ pub struct DebateRow {
     /// The version that the proposal became, and when.
     pub version: i32,
     pub merged: OffsetDateTime,
-    pub standing: Standing,
+    pub status: DebateStatus,
     /// Whether it was resolved before the merge or by the merge.
     pub is_settled: bool,
     /// The start of its first comment. Empty for a suggestion without one.
@@ -85,10 +85,10 @@ async fn select(
         title: row.title,
         version: row.version,
         merged: row.created_at,
-        standing: match (row.settled, row.asked) {
-            (true, _) => Standing::Settled,
-            (false, true) => Standing::Asked,
-            (false, false) => Standing::LeftOpen,
+        status: match (row.settled, row.asked) {
+            (true, _) => DebateStatus::Settled,
+            (false, true) => DebateStatus::Asked,
+            (false, false) => DebateStatus::LeftOpen,
         },
         is_settled: row.settled || row.resolved_by_merge,
         words: row.words,

@@ -9,7 +9,7 @@ use crate::ids::ThreadId;
 /// How a thread relates to the merge of its proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Standing {
+pub enum DebateStatus {
     /// It was resolved before the merge.
     Settled,
     /// It was open at the merge, whose decision says what became of it.
@@ -26,7 +26,7 @@ pub struct DebateMark {
     pub place: Option<(u32, u32)>,
     /// The start of its first comment.
     pub words: String,
-    pub standing: Standing,
+    pub status: DebateStatus,
     pub resolved: bool,
 }
 

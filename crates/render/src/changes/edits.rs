@@ -2,12 +2,12 @@
 
 use model::picture::url_around;
 
-use crate::TextEdit;
+use crate::Splice;
 use crate::changes::diff;
 use crate::utf16::Utf16Offsets;
 
 /// Returns word-level edits in ascending order. Unchanged words keep their identity, so cursors and threads on them stay in place.
-pub fn between(from: &str, to: &str) -> Vec<TextEdit> {
+pub fn between(from: &str, to: &str) -> Vec<Splice> {
     to_edits(from, to, with_whole_urls(to, diff::paragraphs::words(from, to)))
 }
 
@@ -26,7 +26,7 @@ fn with_whole_urls(to: &str, hunks: Vec<diff::Hunk>) -> Vec<diff::Hunk> {
 }
 
 /// Returns edits that may be part of a word. Repairing `6010` to `60` then keeps the characters that a person typed, with their author.
-pub fn narrow(from: &str, to: &str) -> Vec<TextEdit> {
+pub fn narrow(from: &str, to: &str) -> Vec<Splice> {
     let same = |(old, new): (char, char)| (old == new).then_some(old.len_utf8());
     let trim = |diff::Hunk { old, new }: diff::Hunk| {
         let start: usize = from[old.clone()].chars().zip(to[new.clone()].chars()).map_while(same).sum();
@@ -37,9 +37,9 @@ pub fn narrow(from: &str, to: &str) -> Vec<TextEdit> {
     to_edits(from, to, diff::words(from, to).into_iter().map(trim).collect())
 }
 
-fn to_edits(from: &str, to: &str, hunks: Vec<diff::Hunk>) -> Vec<TextEdit> {
+fn to_edits(from: &str, to: &str, hunks: Vec<diff::Hunk>) -> Vec<Splice> {
     let units = Utf16Offsets::new(from);
-    let edit = |hunk: diff::Hunk| TextEdit {
+    let edit = |hunk: diff::Hunk| Splice {
         at: units.at(hunk.old.start),
         delete: units.at(hunk.old.end) - units.at(hunk.old.start),
         insert: to[hunk.new].to_owned(),

@@ -3,7 +3,7 @@
 use model::diff::{DiffMode, SectionChange};
 use proptest::prelude::*;
 use proptest::test_runner::{FileFailurePersistence, RngSeed};
-use render::{Targets, TextEdit};
+use render::{Splice, Targets};
 
 mod addresses;
 mod compare;
@@ -167,7 +167,7 @@ fn utf16(text: &str) -> Vec<u16> {
 }
 
 /// Applies edits as an editor does, each at its offset in the old text.
-fn apply(from: &str, edits: &[TextEdit]) -> String {
+fn apply(from: &str, edits: &[Splice]) -> String {
     let old = utf16(from);
     let mut new = Vec::new();
     let mut at = 0;

@@ -10,7 +10,7 @@ use model::ids::{AccountId, ProposalId, TokenId};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
-use crate::{Riders, RoomError};
+use crate::{EditTransaction, RoomError};
 
 /// An update to append.
 #[derive(Clone, Debug)]
@@ -34,8 +34,8 @@ pub struct PendingRow {
     pub returned: Option<Vec<u64>>,
     /// The conflicts and the previous state, if the row merges a version or repairs the late edit in the row before it.
     pub merge: Option<Box<MergeRecord>>,
-    /// The rows that commit together with a server's edit. A row that has any also has a cause.
-    pub riders: Option<Arc<dyn Riders>>,
+    /// Commits a server's edit together with a use case's rows. A row that has one also has a cause.
+    pub transaction: Option<Arc<dyn EditTransaction>>,
 }
 
 impl PendingRow {
@@ -52,7 +52,7 @@ impl PendingRow {
             replaced_text: None,
             returned: None,
             merge: None,
-            riders: None,
+            transaction: None,
         }
     }
 }
@@ -89,7 +89,7 @@ pub enum CommitOutcome {
     Committed(i64),
     /// The rows were rejected because of the document or an account.
     Refused(RefusalReason),
-    /// A row with riders was not appended. Contains the seq at which its cause was applied before, or else the reason.
+    /// A row with its own transaction was not appended. Contains the seq at which its cause was applied before, or else the reason.
     Declined(Result<i64, RoomError>),
     /// The database cannot store these rows.
     Failed,

@@ -16,7 +16,7 @@ use crate::merge::merge;
 use crate::peer::CloseReason;
 use crate::queue::{Deferred, QueueEntry};
 use crate::session::WritingSession;
-use crate::{RoomError, riders, wire};
+use crate::{RoomError, transaction, wire};
 
 impl Room {
     /// Submits waiting edits to the committer one batch at a time, so that no submitted batch depends on a batch that may be rejected.
@@ -30,8 +30,8 @@ impl Room {
             }
             let (reply, receiver) = oneshot::channel();
             self.pending_commit = Some(receiver);
-            if let Some(riders) = rows[0].riders.take() {
-                self.shared.tracker.spawn(riders::commit(self.shared.clone(), self.id, (rows.remove(0), riders), reply));
+            if let Some(transaction) = rows[0].transaction.take() {
+                self.shared.tracker.spawn(transaction::commit(self.shared.clone(), self.id, (rows.remove(0), transaction), reply));
             } else {
                 // This fails only at shutdown. The commit then fails too, and nothing is acknowledged.
                 let _ = self.shared.commit_requests.send(CommitRequest { document: self.id, rows, reply });
@@ -99,7 +99,7 @@ impl Room {
                 // This row's checkpoint covers the session so far, unless it holds the text from before earlier rows.
                 self.session = WritingSession::default();
             }
-            // Neither a restore nor a row that is only there for its riders counts as writing.
+            // Neither a restore nor a row that is only there for its transaction's other rows counts as writing.
             let is_restore = row.replaced_text.as_ref().is_some_and(|replaced| matches!(replaced.by, Replacement::Restore(_)));
             if !is_restore && row.bytes != wire::EMPTY_UPDATE {
                 self.session.record_edit(row.account, self.shared.clock.now());
@@ -139,10 +139,10 @@ impl Room {
         }
     }
 
-    /// Returns whether peers get edits that are not on disk. An edit with riders is never shown early, because a peer would send the
-    /// edit back after a crash or a refusal, without the riders.
+    /// Returns whether peers get edits that are not on disk. An edit with its own transaction is never shown early, because a peer
+    /// would send the edit back after a crash or a refusal, without the rows that belong to it.
     pub(super) fn shows_uncommitted(&self) -> bool {
-        self.announced_degraded && !self.queue.has_riders()
+        self.announced_degraded && !self.queue.has_own_transaction()
     }
 
     /// Broadcasts uncommitted edits. Call it only after peers have been warned that the process is degraded.

@@ -7,7 +7,7 @@ use db::history;
 use db::log::DocumentState;
 use model::anchor::slice;
 use platform::clock::fresh_id;
-use render::TextEdit;
+use render::Splice;
 
 use super::Room;
 use crate::committer::PendingRow;
@@ -17,7 +17,7 @@ use crate::peer::CloseReason;
 use crate::queue::{Deferred, QueueEntry};
 use crate::reconcile::Reconciled;
 use crate::scan::scan;
-use crate::{AnchorRange, CommittedText, RangeReplacement, Riders, RoomError, ServerEdit, TextChange, lineage, wire};
+use crate::{AnchorRange, CommittedText, EditTransaction, RangeReplacement, RoomError, ServerEdit, TextChange, lineage, wire};
 
 impl Room {
     /// Responds to a peer's sync step 1. A browser that has just opened the document has no state, so it gets the cached encoded bytes.
@@ -75,7 +75,12 @@ impl Room {
         Ok(())
     }
 
-    pub(super) async fn edit(&mut self, edit: ServerEdit, riders: Option<Arc<dyn Riders>>, reply: Reply<i64>) -> Result<(), Damaged> {
+    pub(super) async fn edit(
+        &mut self,
+        edit: ServerEdit,
+        transaction: Option<Arc<dyn EditTransaction>>,
+        reply: Reply<i64>,
+    ) -> Result<(), Damaged> {
         if let Some(seq) = edit.cause.as_ref().and_then(|cause| self.applied_causes.get(cause)) {
             let _ = reply.send(Ok(*seq));
             return Ok(());
@@ -98,10 +103,10 @@ impl Room {
         }
         match self.apply_server_edit(edit).await? {
             Ok(mut row) => {
-                if let Some(row) = row.as_mut().filter(|_| riders.is_some()) {
+                if let Some(row) = row.as_mut().filter(|_| transaction.is_some()) {
                     // The cause keeps a commit whose answer was lost from being made twice.
                     row.cause.get_or_insert_with(|| format!("edit {}", fresh_id()));
-                    row.riders = riders;
+                    row.transaction = transaction;
                 }
                 self.push(QueueEntry { row, replies: vec![reply], ..QueueEntry::default() });
             }
@@ -164,7 +169,7 @@ impl Room {
             replaced_text,
             returned: None,
             merge,
-            riders: None,
+            transaction: None,
         })))
     }
 
@@ -210,7 +215,7 @@ impl Room {
 }
 
 /// Converts replacements to edits in ascending order, if every range has the expected text and none overlap.
-fn to_edits(text: &str, replacements: &[RangeReplacement], resolved: &ResolvedRanges) -> Option<Vec<TextEdit>> {
+fn to_edits(text: &str, replacements: &[RangeReplacement], resolved: &ResolvedRanges) -> Option<Vec<Splice>> {
     let mut found: Vec<(u32, u32, &RangeReplacement)> = Vec::with_capacity(replacements.len());
     for (item, range) in replacements.iter().zip(resolved) {
         // An empty text has only one position, whatever the range refers to.
@@ -221,7 +226,7 @@ fn to_edits(text: &str, replacements: &[RangeReplacement], resolved: &ResolvedRa
     found.sort_by_key(|(from, to, _)| (*from, *to));
     let disjoint = found.windows(2).all(|two| two[0].1 <= two[1].0);
     let edits = found.into_iter().flat_map(|(from, _, RangeReplacement { original, replacement, .. })| {
-        render::edits(original, replacement).into_iter().map(move |edit| TextEdit { at: from + edit.at, ..edit })
+        render::edits(original, replacement).into_iter().map(move |edit| Splice { at: from + edit.at, ..edit })
     });
     disjoint.then(|| edits.collect())
 }

@@ -10,7 +10,7 @@ use futures::future::BoxFuture;
 use model::error::AppError;
 use model::ids::ProposalId;
 use platform::clock::fresh_id;
-use rooms::{PendingEdit, Riders, RoomError, ServerEdit, TextChange};
+use rooms::{EditTransaction, PendingEdit, RoomError, ServerEdit, TextChange};
 
 use super::{Change, request};
 use crate::access::Grant;
@@ -20,21 +20,21 @@ use crate::{Result, Service};
 
 /// Rows that belong to an edit.
 #[async_trait]
-pub(crate) trait Rider: Send + Sync {
+pub(crate) trait EditRows: Send + Sync {
     /// Writes the rows, after the edit has been appended. An error refuses the edit too.
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()>;
 }
 
 /// An edit of a live text with its rows.
-pub(crate) struct TextEdit {
+pub(crate) struct EditWithRows {
     change: TextChange,
     cause: Option<String>,
-    riders: Vec<Box<dyn Rider>>,
+    rows: Vec<Box<dyn EditRows>>,
 }
 
-impl TextEdit {
+impl EditWithRows {
     pub fn new(change: TextChange) -> Self {
-        Self { change, cause: None, riders: Vec::new() }
+        Self { change, cause: None, rows: Vec::new() }
     }
 
     /// Returns an edit that leaves the words alone. Its row in the log still says who changed the proposal, and after which revision.
@@ -48,24 +48,24 @@ impl TextEdit {
     }
 
     /// Adds rows that are only written if the edit changes something.
-    pub fn followed_by(mut self, rider: impl Rider + 'static) -> Self {
-        self.riders.push(Box::new(rider));
+    pub fn followed_by(mut self, rows: impl EditRows + 'static) -> Self {
+        self.rows.push(Box::new(rows));
         self
     }
 
     /// Adds rows that are written even if the text has the edit's words already.
-    pub fn with(mut self, rider: impl Rider + 'static) -> Self {
+    pub fn with(mut self, rows: impl EditRows + 'static) -> Self {
         self.cause.get_or_insert_with(|| format!("edit {}", fresh_id()));
-        self.followed_by(rider)
+        self.followed_by(rows)
     }
 }
 
 impl Service {
     /// Makes the caller's edit, and returns its seq. The caller must not hold a change.
-    pub(crate) async fn edit_text(&self, grant: Grant, proposal: ProposalId, edit: TextEdit) -> Result<i64, RoomError> {
-        let TextEdit { change, cause, riders } = edit;
-        let rows = Arc::new(EditChange { service: self.clone(), grant, proposal, riders });
-        let edited = self.rooms.edit_with(proposal, ServerEdit { account: Some(grant.account), cause, change }, Some(rows)).await;
+    pub(crate) async fn edit_text(&self, grant: Grant, proposal: ProposalId, edit: EditWithRows) -> Result<i64, RoomError> {
+        let EditWithRows { change, cause, rows } = edit;
+        let transaction = Arc::new(EditChange { service: self.clone(), grant, proposal, rows });
+        let edited = self.rooms.edit_with(proposal, ServerEdit { account: Some(grant.account), cause, change }, Some(transaction)).await;
         if matches!(edited, Ok(_) | Err(RoomError::Unconfirmed)) {
             request::note_commit();
         }
@@ -78,10 +78,10 @@ struct EditChange {
     service: Service,
     grant: Grant,
     proposal: ProposalId,
-    riders: Vec<Box<dyn Rider>>,
+    rows: Vec<Box<dyn EditRows>>,
 }
 
-impl Riders for EditChange {
+impl EditTransaction for EditChange {
     fn commit<'a>(&'a self, edit: &'a PendingEdit) -> BoxFuture<'a, Result<i64, AppError>> {
         Box::pin(async { Ok(self.run(edit).await?) })
     }
@@ -95,8 +95,8 @@ impl EditChange {
         if self.grant.token.is_some() && edit.changes_text() {
             name_token(&mut change, &context).await?;
         }
-        for rider in &self.riders {
-            rider.write(&mut change, &context).await?;
+        for rows in &self.rows {
+            rows.write(&mut change, &context).await?;
         }
         change.commit().await.map(|()| seq)
     }

@@ -9,7 +9,7 @@ use futures::future::BoxFuture;
 use model::error::AppError;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
-use rooms::{IncomingVersion, PendingEdit, Riders, ServerEdit, TextChange};
+use rooms::{EditTransaction, IncomingVersion, PendingEdit, ServerEdit, TextChange};
 
 use super::Job;
 use crate::library::history::Event;
@@ -87,7 +87,7 @@ struct Arrived {
     previous: i32,
 }
 
-impl Riders for Arrived {
+impl EditTransaction for Arrived {
     fn commit<'a>(&'a self, edit: &'a PendingEdit) -> BoxFuture<'a, Result<i64, AppError>> {
         Box::pin(async { Ok(self.run(edit).await?) })
     }

@@ -13,7 +13,7 @@ use rooms::RoomError;
 
 use super::pictures::PictureChanges;
 use crate::change::Change;
-use crate::change::edit::{Rider, TextEdit};
+use crate::change::edit::{EditRows, EditWithRows};
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
@@ -107,7 +107,7 @@ struct Resolved {
 }
 
 #[async_trait]
-impl Rider for Resolved {
+impl EditRows for Resolved {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         let Self { conflict, ref linked, resolution, version } = *self;
         if !db::conflicts::resolve(&mut change.tx, conflict, resolution).await? {
@@ -126,10 +126,10 @@ impl Rider for Resolved {
 
 impl Service {
     /// Returns the edit that gives a path the picture that it has in an accepted version.
-    async fn take_picture(&self, proposal: ProposalId, version: i32, path: &str) -> Result<TextEdit> {
+    async fn take_picture(&self, proposal: ProposalId, version: i32, path: &str) -> Result<EditWithRows> {
         let accepted = db::versions::find_by_proposal(&self.db, proposal, version).await?.ok_or_else(|| Error::not_found("version"))?;
         let theirs: PictureMap = accepted.pictures.0.into_iter().filter(|(key, _)| key == path).collect();
-        Ok(TextEdit::without_words().with(PictureChanges::setting(theirs)))
+        Ok(EditWithRows::without_words().with(PictureChanges::setting(theirs)))
     }
 }
 

@@ -14,7 +14,7 @@ use time::Duration;
 
 use crate::access::Grant;
 use crate::blocking::run_cpu;
-use crate::change::edit::TextEdit;
+use crate::change::edit::EditWithRows;
 use crate::library::designs::title::{KeptTitle, find_heading};
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
@@ -111,7 +111,7 @@ impl Service {
     }
 
     /// Applies an edit that [`merging`] has returned. Conflicts: `text-conflict`.
-    pub(crate) async fn merge_edit(&self, grant: Grant, proposal: ProposalId, edit: TextEdit) -> Result<()> {
+    pub(crate) async fn merge_edit(&self, grant: Grant, proposal: ProposalId, edit: EditWithRows) -> Result<()> {
         match self.edit_text(grant, proposal, edit).await {
             Err(RoomError::Outdated) => Err(text_conflict()),
             edited => Ok(edited.map(drop)?),
@@ -120,12 +120,12 @@ impl Service {
 }
 
 /// Returns the edit that makes the changes from `base` to `text`, or `None` if the two are equal.
-pub(crate) async fn merging(base: String, text: String) -> Result<Option<TextEdit>> {
+pub(crate) async fn merging(base: String, text: String) -> Result<Option<EditWithRows>> {
     if base == text {
         return Ok(None);
     }
     let keeps_heading = find_heading(&base).await? == find_heading(&text).await?;
-    let edit = TextEdit::new(TextChange::Merge { base, text });
+    let edit = EditWithRows::new(TextChange::Merge { base, text });
     Ok(Some(if keeps_heading { edit } else { edit.followed_by(KeptTitle) }))
 }
 

@@ -15,7 +15,7 @@ use super::edits::merging;
 use super::state::require_open;
 use crate::blocking::run_cpu;
 use crate::change::Change;
-use crate::change::edit::{Rider, TextEdit};
+use crate::change::edit::{EditRows, EditWithRows};
 use crate::library::designs::{InitialChanges, ProposalDraft};
 use crate::library::history::{Event, Subject};
 use crate::{Error, Handle, Result, Service};
@@ -92,7 +92,7 @@ impl Handle<ReplacePicture> for Service {
         let (edited, pictures) = replace(&text, &before, &address, picture).await?;
         if let Some(proposal) = proposal {
             let number = db::proposals::find_number(&self.db, proposal).await?;
-            let edit = merging(text, edited).await?.unwrap_or_else(TextEdit::without_words);
+            let edit = merging(text, edited).await?.unwrap_or_else(EditWithRows::without_words);
             return self.merge_edit(grant, proposal, edit.with(PictureChanges::setting(pictures))).await.map(|()| number);
         }
         let name: String = pictures.keys().next().map_or("a picture", |key| file_path::name(key)).chars().take(150).collect();
@@ -130,7 +130,7 @@ impl PictureChanges {
 }
 
 #[async_trait]
-impl Rider for PictureChanges {
+impl EditRows for PictureChanges {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         db::pictures::unset_in_proposal(&mut change.tx, context.proposal, &self.removed).await?;
         change.set_pictures(context.design, context.proposal, &self.set).await?;

@@ -25,7 +25,7 @@ use rooms::{RangeReplacement, RoomError, TextChange};
 use super::locate::LocatedEdit;
 use crate::access::{Grant, has_scope, require_scope};
 use crate::change::Change;
-use crate::change::edit::{Rider, TextEdit};
+use crate::change::edit::{EditRows, EditWithRows};
 use crate::discussion::threads::assign::pass_turn;
 use crate::discussion::threads::replies::end_turn;
 use crate::discussion::threads::resolve::resolve_unless_follow_up;
@@ -104,7 +104,7 @@ impl Service {
         let edits = db::suggestions::list_edits(&self.db, &[thread]).await?;
         let (_, places) = self.locate_edits(proposal, edits, &[thread]).await?;
         let swaps: Option<Vec<RangeReplacement>> = places.into_iter().map(replacement).collect();
-        let edit = TextEdit::new(TextChange::Replace(swaps.ok_or(RoomError::Outdated)?)).caused_by(row.cause());
+        let edit = EditWithRows::new(TextChange::Replace(swaps.ok_or(RoomError::Outdated)?)).caused_by(row.cause());
         self.edit_text(grant, proposal, edit.with(Acceptance { thread, edition: row.edition, resolves })).await?;
         Ok(())
     }
@@ -118,7 +118,7 @@ struct Acceptance {
 }
 
 #[async_trait]
-impl Rider for Acceptance {
+impl EditRows for Acceptance {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         let (thread, me) = (self.thread, change.by.account);
         let row = db::suggestions::lock(&mut change.tx, thread).await?.ok_or(RoomError::Outdated)?;

@@ -60,7 +60,7 @@ impl LocatedEdit {
 /// Returns the changes of words that an edit makes, in bytes of its quote.
 pub(crate) fn word_changes(original: &str, replacement: &str) -> Vec<Replacement> {
     let quote = IndexedText::new(original);
-    let in_bytes = |edit: render::TextEdit| (quote.byte_offset(edit.at)..quote.byte_offset(edit.at + edit.delete), edit.insert);
+    let in_bytes = |edit: render::Splice| (quote.byte_offset(edit.at)..quote.byte_offset(edit.at + edit.delete), edit.insert);
     render::edits(original, replacement).into_iter().map(in_bytes).collect()
 }
 

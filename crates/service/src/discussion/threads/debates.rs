@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use db::debates::DebateRow;
 use db::threads::ThreadRow;
 use model::account::Caller;
-use model::debate::{Debate, DebateMark, Standing};
+use model::debate::{Debate, DebateMark, DebateStatus};
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
@@ -79,7 +79,7 @@ impl Service {
     /// Compares a settled thread's passage and what its answer carries with the merged revision, because what later versions did to it is not this debate's outcome.
     pub(super) async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
         let merged = db::revisions::list_times(&self.db, debate.proposal).await?.pop();
-        let Some((merged, _)) = merged.filter(|_| debate.standing == Standing::Settled) else { return Ok(None) };
+        let Some((merged, _)) = merged.filter(|_| debate.status == DebateStatus::Settled) else { return Ok(None) };
         let diff = DiffPoints { proposal: debate.proposal, to: ComparisonSide::Revision(merged), threads: vec![debate.thread] };
         let Some(PointDiff { html, changed, carried, .. }) = self.handle(caller, diff).await?.pop() else { return Ok(None) };
         let carried =
@@ -91,5 +91,5 @@ impl Service {
 fn mark(debate: &DebateRow, row: &ThreadRow, place: Option<(u32, u32)>) -> DebateMark {
     let words = if debate.words.is_empty() { &row.passage.quote } else { &debate.words };
     let words = truncate_quote(&render::strip_markup(words), MARK_CHARS);
-    DebateMark { thread: row.id, place, words, standing: debate.standing, resolved: row.resolved.is_some() }
+    DebateMark { thread: row.id, place, words, status: debate.status, resolved: row.resolved.is_some() }
 }

@@ -4,7 +4,7 @@ use db::context::ProposalContext;
 use db::debates::LateComment;
 use db::inbox::DoneFilter;
 use db::threads::ThreadRow;
-use model::debate::Standing;
+use model::debate::DebateStatus;
 use model::ids::{AccountId, ThreadId};
 use model::inbox::InboxReason;
 
@@ -45,7 +45,7 @@ pub(super) async fn pass_question(
         return Ok(None);
     }
     let debate = db::debates::list(&mut *change.tx, context.design, Some(row.id), 1).await?.pop();
-    let Some(debate) = debate.filter(|debate| debate.is_settled || debate.standing == Standing::Asked) else { return Ok(None) };
+    let Some(debate) = debate.filter(|debate| debate.is_settled || debate.status == DebateStatus::Asked) else { return Ok(None) };
     let (me, late) = (change.by.account, db::debates::list_late(&mut *change.tx, &[row.id]).await?);
     let Some((posted, earlier)) = late.split_last() else { return Ok(None) };
     let owner = find_owner(&mut *change.tx, context.design).await?;

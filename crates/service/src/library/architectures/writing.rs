@@ -21,7 +21,7 @@ use sqlx::PgConnection;
 
 use crate::access::Grant;
 use crate::blocking::run_cpu;
-use crate::change::edit::TextEdit;
+use crate::change::edit::EditWithRows;
 use crate::discussion::threads::locate::LocatedPassage;
 use crate::discussion::threads::start::{check_thread_limit, new_row, notify_authors};
 use crate::people::account_limits::Cost;
@@ -84,7 +84,7 @@ impl Service {
         let EditRow { range, passage, replacement } = edit;
         // Two requests of one double click read the same text, and must write once.
         let hash = Sha256::new().chain_update(&range.start).chain_update(&replacement).finalize();
-        let edit = TextEdit::new(TextChange::Replace(vec![RangeReplacement { range, original: passage.quote, replacement }]));
+        let edit = EditWithRows::new(TextChange::Replace(vec![RangeReplacement { range, original: passage.quote, replacement }]));
         match self.edit_text(grant, proposal, edit.caused_by(format!("architecture {seq} {}", HEXLOWER.encode(&hash)))).await {
             Err(RoomError::Outdated) => Ok(false),
             edited => Ok(edited.map(|_| true)?),

@@ -20,7 +20,7 @@ use super::file::{self, check_commit};
 use super::identity::check_list;
 use crate::access::{Grant, require_scope};
 use crate::change::Change;
-use crate::change::edit::{Rider, TextEdit};
+use crate::change::edit::{EditRows, EditWithRows};
 use crate::library::designs::{InitialChanges, ProposalDraft};
 use crate::writing::edits::merging;
 use crate::writing::pictures::{self, PictureChanges, require_editable};
@@ -129,7 +129,7 @@ impl Service {
         require_editable(&context)?;
         let (updated, has_pictures) =
             (Updated { proposal: Some(context.number), ..Updated::default() }, !file.new_pictures(&context)?.is_empty());
-        let edit = merging(file.base.0.clone(), file.text.clone()).await?.or_else(|| has_pictures.then(TextEdit::without_words));
+        let edit = merging(file.base.0.clone(), file.text.clone()).await?.or_else(|| has_pictures.then(EditWithRows::without_words));
         if let Some(edit) = edit {
             return match self.edit_text(grant, proposal, edit.with(file)).await {
                 Err(RoomError::Outdated) => Err(text_conflict(&context)),
@@ -153,7 +153,7 @@ fn text_conflict(context: &ProposalContext) -> Error {
 }
 
 #[async_trait]
-impl Rider for FileChange {
+impl EditRows for FileChange {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         let proposal = context.proposal;
         PictureChanges::setting(self.new_pictures(context)?).write(change, context).await?;

@@ -14,7 +14,7 @@ use model::role::Permission;
 
 use crate::blocking::run_cpu;
 use crate::change::Change;
-use crate::change::edit::Rider;
+use crate::change::edit::EditRows;
 use crate::jobs::Job;
 use crate::library::history::Event;
 use crate::{Handle, Result, Service};
@@ -68,7 +68,7 @@ pub(crate) async fn rename(change: &mut Change, design: DesignId, from: String, 
 pub(crate) struct KeptTitle;
 
 #[async_trait]
-impl Rider for KeptTitle {
+impl EditRows for KeptTitle {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         Ok(db::designs::update_title_follows(&mut change.tx, context.design, false).await?)
     }
@@ -82,7 +82,7 @@ pub(crate) struct RestoredTitle {
 }
 
 #[async_trait]
-impl Rider for RestoredTitle {
+impl EditRows for RestoredTitle {
     async fn write(&self, change: &mut Change, context: &ProposalContext) -> Result<()> {
         let mut context = context.clone();
         follow(change, &mut context, self.heading.as_deref()).await?;

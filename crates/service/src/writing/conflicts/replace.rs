@@ -7,7 +7,7 @@ use rooms::{AnchorRange, CommittedText, RangeReplacement, TextChange};
 
 use super::locate::LocatedConflict;
 use super::passage_changed;
-use crate::change::edit::TextEdit;
+use crate::change::edit::EditWithRows;
 use crate::{Result, Service};
 
 /// A stretch of anchored passages, in UTF-16 units. An empty passage is anchored to its neighbour, which can be another of them.
@@ -25,12 +25,12 @@ impl Service {
         live: &CommittedText,
         located: &[LocatedConflict],
         resolution: &Resolution,
-    ) -> Result<TextEdit> {
+    ) -> Result<EditWithRows> {
         let stretches = find_stretches(located, resolution).ok_or_else(passage_changed)?;
         let ranges = self.rooms.anchor(proposal, live.seq, stretches.iter().map(|stretch| stretch.range).collect()).await?;
         let text = IndexedText::new(&live.text);
         let replacements = stretches.iter().zip(ranges).map(|(stretch, range)| stretch.replacement(&text, range));
-        Ok(TextEdit::new(TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?)))
+        Ok(EditWithRows::new(TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?)))
     }
 }
 

@@ -10,7 +10,7 @@ use model::role::Permission;
 use model::timeline::RestoreResult;
 use rooms::TextChange;
 
-use crate::change::edit::TextEdit;
+use crate::change::edit::EditWithRows;
 use crate::library::designs::title::{RestoredTitle, find_heading};
 use crate::library::history::{Event, RestorePoint};
 use crate::writing::pictures::PictureChanges;
@@ -47,12 +47,12 @@ impl Service {
         let has_rows = !pictures.is_empty() || title.title.as_ref().is_some_and(|title| *title != context.title);
         if self.rooms.read(proposal).await?.text == text {
             if has_rows {
-                self.edit_text(grant, proposal, TextEdit::without_words().with(pictures).with(title)).await?;
+                self.edit_text(grant, proposal, EditWithRows::without_words().with(pictures).with(title)).await?;
             }
             return Ok(None);
         }
         let entry = Event::TextRestored { to, before: None }.entry(grant.team, (&context).into(), Some(grant.account), self.clock.now());
-        let edit = TextEdit::new(TextChange::Restore(text, entry));
+        let edit = EditWithRows::new(TextChange::Restore(text, entry));
         let edit = if has_rows { edit.with(pictures).with(title) } else { edit.followed_by(title) };
         let before = self.edit_text(grant, proposal, edit).await? - 1;
         // Someone else may have restored the same text at the same moment.

@@ -6,7 +6,7 @@ use api::proposals::{CloseProposal, MergeProposal};
 use api::readers::SetRestricted;
 use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
-use model::debate::{Debate, Standing};
+use model::debate::{Debate, DebateStatus};
 use model::error::Result;
 use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
@@ -69,7 +69,7 @@ async fn only_resolved_points_that_blocked_or_got_a_reply_are_marked(db: PgPool)
     merge(&world, proposal).await;
     assert_eq!(marked(&world, 1, TEXT).await, [(blocking, "twice"), (answered, "One table")]);
     assert_eq!(debate(&world, 1, nit).await.unwrap().comments.len(), 2, "a link opens an unmarked thread too");
-    assert_eq!(debate(&world, 1, open).await.unwrap().mark.standing, Standing::LeftOpen);
+    assert_eq!(debate(&world, 1, open).await.unwrap().mark.status, DebateStatus::LeftOpen);
 }
 
 #[testkit::test]
@@ -134,7 +134,7 @@ async fn questions_reach_the_people_of_the_debate_or_the_version_and_the_owner(d
     assert!(notified(&world, asked).await.contains(&"Di".to_owned()));
     world.service.call(&world.di, ResolveThread { thread: asked, resolved: true }).await.unwrap();
     let mark = debate(&world, 2, asked).await.unwrap().mark;
-    assert_eq!((mark.standing, mark.resolved, mark.words.as_str()), (Standing::Asked, true, "Why this name?"));
+    assert_eq!((mark.status, mark.resolved, mark.words.as_str()), (DebateStatus::Asked, true, "Why this name?"));
     assert_eq!(marked(&world, 2, &text).await.len(), 2, "an answered question stays");
 }
 

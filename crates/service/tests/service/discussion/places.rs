@@ -24,7 +24,7 @@ const REWRITTEN: &str = "One transaction commits both rows together.";
 /// Replaces the whole text with new characters, as select all and paste does.
 async fn paste(world: &World, proposal: ProposalId, text: &str) {
     let live = world.service.rooms().read(proposal).await.unwrap();
-    let edit = render::TextEdit { at: 0, delete: live.text.encode_utf16().count().try_into().unwrap(), insert: text.into() };
+    let edit = render::Splice { at: 0, delete: live.text.encode_utf16().count().try_into().unwrap(), insert: text.into() };
     let update = lineage::edit(&live.state, &[edit], lineage::unused_client(&live.state).unwrap()).unwrap();
     let edit = ServerEdit { account: Some(world.ada.account), cause: None, change: TextChange::Update(update) };
     world.service.rooms().edit(proposal, edit).await.unwrap();

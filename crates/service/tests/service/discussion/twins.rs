@@ -45,8 +45,8 @@ pub async fn edit(world: &World, proposal: ProposalId, door: Door, (old, new): E
             world.write(&world.ada, proposal, &text).await;
             return;
         }
-        Door::Typed => render::TextEdit { at: utf16_len(&live.text[..at]), delete: utf16_len(old), insert: new.into() },
-        Door::PastedOverAll => render::TextEdit { at: 0, delete: utf16_len(&live.text), insert: text },
+        Door::Typed => render::Splice { at: utf16_len(&live.text[..at]), delete: utf16_len(old), insert: new.into() },
+        Door::PastedOverAll => render::Splice { at: 0, delete: utf16_len(&live.text), insert: text },
     };
     let change = TextChange::Update(lineage::edit(&live.state, &[edit], lineage::unused_client(&live.state).unwrap()).unwrap());
     world.service.rooms().edit(proposal, ServerEdit { account: Some(world.ada.account), cause: None, change }).await.unwrap();

@@ -152,7 +152,7 @@ async fn a_revision_shows_the_picture_whose_address_its_only_author_typed_in_pie
     let text = format!("{TEXT}\n{}\n", markdown(picture));
     let (start, end) = text.split_at(text.find("/pictures/").unwrap() + 40);
     world.write(&world.ada, proposal, start).await;
-    let rest = render::TextEdit { at: u32::try_from(start.len()).unwrap(), delete: 0, insert: end.into() };
+    let rest = render::Splice { at: u32::try_from(start.len()).unwrap(), delete: 0, insert: end.into() };
     let update = rooms::lineage::edit(&world.service.rooms().read(proposal).await.unwrap().state, &[rest], 7).unwrap();
     let edit = ServerEdit { account: Some(world.ada.account), cause: None, change: TextChange::Update(update) };
     world.service.rooms().edit(proposal, edit).await.unwrap();

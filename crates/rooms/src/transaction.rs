@@ -1,4 +1,4 @@
-//! Rows that commit together with a server's edit, such as the acceptance of the suggestion that the edit applies.
+//! Commits a server's edit together with the rows that belong to it, such as the acceptance of the suggestion that the edit applies.
 //!
 //! Such an edit has a transaction of its own, outside the group commit. The transaction can then wait for locks without delaying the
 //! typing in other documents.
@@ -19,17 +19,17 @@ use crate::committer::{CommitOutcome, PendingRow, RETRY_DELAY, RefusalReason, pu
 use crate::registry::SharedState;
 use crate::{RoomError, wire};
 
-/// The rows of one edit. The use cases implement this trait, because rooms know nothing of their rules.
-pub trait Riders: Send + Sync {
+/// The transaction that stores one edit and its rows. The use cases implement this trait, because rooms know nothing of their rules.
+pub trait EditTransaction: Send + Sync {
     /// Locks the document, appends the edit, writes the rows and commits. Returns the edit's seq.
     ///
     /// The room waits for this call, so the call must not wait for the room. After `Unavailable` the call is repeated.
     fn commit<'a>(&'a self, edit: &'a PendingEdit) -> BoxFuture<'a, Result<i64, AppError>>;
 }
 
-impl fmt::Debug for dyn Riders {
+impl fmt::Debug for dyn EditTransaction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Riders")
+        f.write_str("EditTransaction")
     }
 }
 
@@ -51,11 +51,11 @@ impl PendingEdit {
     }
 }
 
-/// Commits a row with its riders, for as long as the room waits for the outcome.
+/// Commits a row in its own transaction, for as long as the room waits for the outcome.
 pub(crate) async fn commit(
     shared: Arc<SharedState>,
     document: ProposalId,
-    (row, riders): (PendingRow, Arc<dyn Riders>),
+    (row, transaction): (PendingRow, Arc<dyn EditTransaction>),
     mut reply: oneshot::Sender<CommitOutcome>,
 ) {
     let (cause, mut batch) = (row.cause.clone().unwrap_or_default(), Batch::default());
@@ -63,7 +63,8 @@ pub(crate) async fn commit(
     let edit = PendingEdit(batch);
     let attempts = async {
         loop {
-            if let Ok(Some(outcome)) = timeout(shared.limits.commit_timeout, attempt(&shared, document, &cause, &edit, &*riders)).await {
+            if let Ok(Some(outcome)) = timeout(shared.limits.commit_timeout, attempt(&shared, document, &cause, &edit, &*transaction)).await
+            {
                 return outcome;
             }
             sleep(RETRY_DELAY).await;
@@ -82,9 +83,9 @@ async fn attempt(
     document: ProposalId,
     cause: &str,
     edit: &PendingEdit,
-    riders: &dyn Riders,
+    transaction: &dyn EditTransaction,
 ) -> Option<CommitOutcome> {
-    match riders.commit(edit).await {
+    match transaction.commit(edit).await {
         Ok(seq) => Some(CommitOutcome::Committed(seq)),
         Err(AppError::Unavailable(_)) => None,
         Err(refusal) => {
