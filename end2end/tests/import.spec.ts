@@ -147,7 +147,7 @@ test('a zip with names and encodings from Windows and macOS is imported on a pho
   await page.setViewportSize({ width: 360, height: 740 })
   await choose(page, 'Choose a zip or files', path.join(ARCHIVES, 'names.zip'))
   await expect(page.getByLabel('Title of 0001-büro.md')).toHaveValue('Büro')
-  await expect(page.getByText('Converted from Windows-1252.')).toBeVisible()
+  await expect(page.getByText('Converted from windows-1252.')).toBeVisible()
   await expect(page.getByRole('table', { name: 'Other files' }).getByRole('rowheader')).toHaveText(['../0003-outside.md Left out'])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)
   await importAll(page, 2)

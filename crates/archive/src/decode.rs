@@ -1,21 +1,22 @@
 //! Texts and file names in the encodings that people's programs write.
 
-use encoding_rs::{Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::UTF_8;
 use unicode_normalization::UnicodeNormalization;
 
-/// Returns a file's text, and a warning if it was not in UTF-8. Only UTF-8 keeps its byte order mark.
+/// Tells the detector to expect Western text. Without a domain, it reads a short text with “£5” or “naïve” as Central European or Baltic.
+const WESTERN_DOMAIN: &[u8] = b"fr";
+
+/// Returns a file's text, and a warning if it was converted. UTF-8 stays as it is, with its byte order mark.
 pub fn text(bytes: &[u8]) -> (String, Option<String>) {
-    let encoding = match (Encoding::for_bom(bytes).filter(|(_, length)| *length == 2), bytes) {
-        (Some((marked, _)), _) => marked,
-        (None, [1..=255, 0, 1..=255, 0, ..]) => UTF_16LE,
-        (None, [0, 1..=255, 0, 1..=255, ..]) => UTF_16BE,
-        _ => match std::str::from_utf8(bytes) {
-            Ok(text) => return (text.to_owned(), None),
-            Err(_) => WINDOWS_1252,
-        },
-    };
-    let name = if encoding == WINDOWS_1252 { "Windows-1252" } else { "UTF-16" };
-    (encoding.decode_with_bom_removal(bytes).0.into_owned(), Some(format!("Converted from {name}.")))
+    if let Ok(text) = str::from_utf8(bytes) {
+        return (text.to_owned(), None);
+    }
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(bytes, true);
+    // A byte order mark takes precedence over the guess.
+    let (text, encoding, _) = detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Deny).decode(bytes);
+    (text.into_owned(), (encoding != UTF_8).then(|| format!("Converted from {}.", encoding.name())))
 }
 
 /// Returns a path with `/` between its parts, and with accents composed, which macOS writes apart.

@@ -94,7 +94,7 @@ fn free_numbers_are_given_out_first_and_a_successor_comes_before_what_it_replace
 
 #[test]
 fn a_legacy_encoding_is_converted_and_named() {
-    assert_eq!(decode::text(b"Caf\xe9 \x80"), ("Café €".into(), Some("Converted from Windows-1252.".into())));
+    assert_eq!(decode::text(b"Caf\xe9 \x80"), ("Café €".into(), Some("Converted from windows-1252.".into())));
     assert_eq!(decode::path("adr\\cafe\u{301}.md"), "adr/café.md");
 }
 
