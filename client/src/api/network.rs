@@ -1,22 +1,17 @@
 //! Requests over HTTP. It follows no redirect, so a token goes only to the server that it was given for.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Once;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::Bytes;
 use http::header::RETRY_AFTER;
-use http::uri::{Authority, Scheme};
 use http::{Request, Response, StatusCode, Uri};
-use http_body_util::{BodyExt, Full, Limited};
-use platform::authorities::{advise, with_causes};
-use platform::outgoing::{Outgoing, Route};
+use platform::outgoing::{Client, Limits};
 use tokio::time::{sleep, timeout};
 
 use super::Transport;
 use crate::io::warn;
-use crate::{Error, Result};
 
 /// Longer than the feed waits for us.
 const TIMEOUT: Duration = Duration::from_secs(90);
@@ -28,63 +23,43 @@ const MAX_RESPONSE_BYTES: usize = 64 << 20;
 const MAX_PAUSE_SECONDS: u64 = 60;
 const MAX_PAUSES: usize = 3;
 
-type Origin = (Option<Scheme>, Option<Authority>);
-
 pub(crate) struct Network {
-    outgoing: Outgoing,
-    /// Kept for their connections. The lock is never held across a request.
-    routes: Mutex<HashMap<Origin, Arc<Route>>>,
+    proxied: Client,
+    direct: Client,
+    socks_warning: Once,
 }
 
 impl Network {
-    pub fn new() -> Result<Self> {
-        let outgoing = Outgoing::default();
-        outgoing.tls().map_err(|reason| Error::new("certificates", reason))?;
-        Ok(Self { outgoing, routes: Mutex::default() })
+    pub fn new() -> Self {
+        Self { proxied: Client::from_env(), direct: Client::direct(None), socks_warning: Once::new() }
     }
 
-    fn route(&self, address: &Uri) -> std::result::Result<Arc<Route>, String> {
-        let origin = (address.scheme().cloned(), address.authority().cloned());
-        let mut routes = self.routes.lock().unwrap_or_else(PoisonError::into_inner);
-        if !routes.contains_key(&origin) {
-            // Many laptops name a SOCKS proxy for other programs, and reach the server without it.
-            let route = self.outgoing.route(address).or_else(|reason| {
-                warn(&format!("{reason}. Connecting directly."));
-                self.outgoing.direct_route()
-            });
-            routes.insert(origin.clone(), Arc::new(route?));
+    /// Many laptops name a SOCKS proxy for other programs, and reach the server without it.
+    fn client(&self, address: &Uri) -> &Client {
+        if !self.proxied.is_behind_socks(address) {
+            return &self.proxied;
         }
-        Ok(Arc::clone(&routes[&origin]))
+        self.socks_warning.call_once(|| warn("Quorum cannot use a SOCKS proxy. Connecting directly."));
+        &self.direct
     }
 
-    async fn send_once(&self, mut request: Request<Bytes>) -> std::result::Result<Response<Bytes>, String> {
-        if let Some(address) = with_http_port(request.uri()) {
-            *request.uri_mut() = address;
-        }
-        let route = self.route(request.uri())?;
+    async fn send_once(&self, request: Request<Bytes>) -> Result<Response<Bytes>, String> {
         let is_feed = request.uri().path().ends_with("/events");
-        let mut work = std::pin::pin!(async {
-            let (head, body) =
-                route.request(request.map(Full::new)).await.map_err(|error| advise(with_causes(&error) + &route.describe()))?.into_parts();
-            let body = Limited::new(body, MAX_RESPONSE_BYTES).collect().await.map_err(|error| error.to_string())?;
-            Ok(Response::from_parts(head, body.to_bytes()))
-        });
+        let mut work = std::pin::pin!(self.client(request.uri()).send(request, Limits { time: TIMEOUT, bytes: MAX_RESPONSE_BYTES }));
         if let Ok(response) = timeout(PATIENCE, &mut work).await {
             return response;
         }
         if !is_feed {
             warn("Waiting for the server…");
         }
-        timeout(TIMEOUT.saturating_sub(PATIENCE), work)
-            .await
-            .unwrap_or_else(|_| Err(format!("no response within {} seconds{}", TIMEOUT.as_secs(), route.describe())))
+        work.await
     }
 }
 
 #[async_trait]
 impl Transport for Network {
     /// A request that a rate limit refused has changed nothing, so it is sent again after the pause that the server asks for.
-    async fn send(&self, request: Request<Bytes>) -> std::result::Result<Response<Bytes>, String> {
+    async fn send(&self, request: Request<Bytes>) -> Result<Response<Bytes>, String> {
         for _ in 0..MAX_PAUSES {
             let response = self.send_once(request.clone()).await?;
             let Some(seconds) = pause(&response) else { return Ok(response) };
@@ -93,12 +68,6 @@ impl Transport for Network {
         }
         self.send_once(request).await
     }
-}
-
-/// Without a port, a proxy's tunnel would lead to 443 even for plain http.
-fn with_http_port(address: &Uri) -> Option<Uri> {
-    let host = address.host().filter(|_| address.scheme() == Some(&Scheme::HTTP) && address.port().is_none())?;
-    format!("http://{host}:80{}", address.path_and_query()?).parse().ok()
 }
 
 fn pause(response: &Response<Bytes>) -> Option<u64> {

@@ -31,19 +31,19 @@ impl Connection {
         }
         let token = self.token.as_deref().map(str::trim).filter(|token| !token.is_empty());
         if let Some((server, token)) = self.server.clone().zip(token) {
-            return connect(server, token);
+            return Ok(connect(server, token));
         }
         let wanted = given.as_deref().or(linked);
         let logins: Vec<SavedLogin> =
             saved_logins()?.into_iter().filter(|login| wanted.is_none_or(|wanted| login.server == wanted)).collect();
         let login = logins.iter().find(|login| Some(login.team.as_str()) == team).or(logins.first());
         let login = login.ok_or_else(|| not_logged_in(wanted, given.is_some()))?;
-        connect(login.server.parse().map_err(Error::usage)?, token.unwrap_or(&login.token))
+        Ok(connect(login.server.parse().map_err(Error::usage)?, token.unwrap_or(&login.token)))
     }
 }
 
-pub(super) fn connect(server: PublicUrl, token: &str) -> Result<Api> {
-    Ok(Api::new(server, token.to_owned(), Arc::new(Network::new()?)))
+pub(super) fn connect(server: PublicUrl, token: &str) -> Api {
+    Api::new(server, token.to_owned(), Arc::new(Network::new()))
 }
 
 fn not_logged_in(server: Option<&str>, is_given: bool) -> Error {

@@ -43,7 +43,7 @@ pub struct SavedLogin {
 
 pub async fn login(Login { address, .. }: Login) -> Result<Output> {
     let token = ask_for_token(&address)?;
-    let (me, server) = (connect(address.clone(), &token)?.me().await?, address.to_string());
+    let (me, server) = (connect(address.clone(), &token).me().await?, address.to_string());
     let mut logins = saved_logins()?;
     logins.retain(|login| login.server != server || login.team != me.team);
     logins.insert(0, SavedLogin { server, team: me.team.clone(), token });

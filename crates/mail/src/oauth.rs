@@ -3,7 +3,7 @@
 use http::header::{ACCEPT, CONTENT_TYPE};
 use http::{Request, Response};
 use platform::clock::Clock;
-use platform::outgoing::Outgoing;
+use platform::outgoing::ask_provider;
 use serde_json::Value;
 use time::{Duration, OffsetDateTime};
 use tokio::sync::Mutex;
@@ -32,7 +32,6 @@ pub struct OAuthClient {
 /// Fetches tokens, and keeps the newest.
 pub(super) struct Tokens {
     client: OAuthClient,
-    http: Outgoing,
     clock: Clock,
     /// The token and when to replace it. It stays locked during a request, so that a burst of e-mails asks for one token.
     kept: Mutex<Option<(String, OffsetDateTime)>>,
@@ -52,7 +51,7 @@ impl std::fmt::Debug for Tokens {
 
 impl Tokens {
     pub fn new(client: OAuthClient, clock: Clock) -> Self {
-        Self { client, http: Outgoing::default(), clock, kept: Mutex::default() }
+        Self { client, clock, kept: Mutex::default() }
     }
 
     pub async fn get(&self) -> Result<Token, MailError> {
@@ -79,7 +78,7 @@ impl Tokens {
         let request = request.header(ACCEPT, "application/json").body(form.into_bytes());
         let request = request.map_err(|error| self.failure("The token endpoint's URL is invalid", &error.to_string(), CHECK_ENDPOINT))?;
         let advice = "Check that this machine can reach it, directly or through HTTPS_PROXY.";
-        self.http.send(request).await.map_err(|error| self.failure("The token endpoint is not available", &error, advice))
+        ask_provider(request).await.map_err(|error| self.failure("The token endpoint is not available", &error, advice))
     }
 
     /// Returns the token and its lifetime (RFC 6749, 5.1), or why there is none (5.2).

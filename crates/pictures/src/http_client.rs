@@ -1,24 +1,22 @@
-//! The HTTP client for object stores. It reuses the server's client, because the library's own would add a second TLS library.
+//! Sends the object store's requests with Quorum's HTTP client, and says quickly when this machine has no role to take credentials from.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
-use http::StatusCode;
+use http::{Request, StatusCode};
 use http_body_util::BodyExt;
-use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector as Tcp;
-use hyper_util::rt::TokioExecutor;
 use object_store::ClientOptions;
-use object_store::client::{HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpRequestBody, HttpResponse, HttpService};
-use platform::authorities;
-use tokio::time::timeout;
+use object_store::client::{HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpService};
+use platform::authorities::is_about_a_certificate;
+use platform::outgoing::{Client, Limits};
 
 /// Long enough for two lost packets, and short enough to leave time for retries.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 /// A request carries at most 10 MB, and someone is waiting for it.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// Several times the largest picture.
+const MAX_RESPONSE_BYTES: usize = 64 << 20;
 /// The metadata service is on the same machine, so it answers at once or is not there.
 const METADATA_TIMEOUT: Duration = Duration::from_secs(1);
 /// Requests take turns to fetch credentials, so without this pause each would add its own wait.
@@ -33,7 +31,7 @@ pub struct StoreConnector;
 
 #[derive(Debug)]
 struct StoreClient {
-    http: Client<HttpsConnector<Tcp>, HttpRequestBody>,
+    http: Client,
     metadata: Mutex<Metadata>,
 }
 
@@ -47,13 +45,7 @@ enum Metadata {
 
 impl HttpConnector for StoreConnector {
     fn connect(&self, _: &ClientOptions) -> object_store::Result<HttpClient> {
-        let store_error = |error| object_store::Error::Generic { store: "S3", source: Box::new(error) };
-        // Use the system's roots, because self-hosted stores often have private certificates.
-        let tls = HttpsConnectorBuilder::new().with_provider_and_native_roots(platform::tls::provider()).map_err(store_error)?;
-        let mut tcp = Tcp::new();
-        tcp.enforce_http(false);
-        tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
-        let http = Client::builder(TokioExecutor::new()).build(tls.https_or_http().enable_http1().wrap_connector(tcp));
+        let http = Client::direct(Some(CONNECT_TIMEOUT));
         Ok(HttpClient::new(StoreClient { http, metadata: Mutex::new(Metadata::Unknown) }))
     }
 }
@@ -73,13 +65,11 @@ impl HttpService for StoreClient {
 }
 
 impl StoreClient {
-    async fn send(&self, request: HttpRequest, limit: Duration) -> Result<HttpResponse, HttpError> {
-        let work = async {
-            let (head, body) = self.http.request(request).await.map_err(|error| request_error(&error))?.into_parts();
-            let bytes = body.collect().await.map_err(|error| HttpError::new(HttpErrorKind::Interrupted, error))?.to_bytes();
-            Ok(HttpResponse::from_parts(head, bytes.into()))
-        };
-        timeout(limit, work).await.unwrap_or_else(|_| Err(failed(HttpErrorKind::Timeout, format!("no answer within {limit:?}"))))
+    async fn send(&self, request: HttpRequest, time: Duration) -> Result<HttpResponse, HttpError> {
+        let (head, body) = request.into_parts();
+        let request = Request::from_parts(head, body.collect().await?.to_bytes());
+        let response = self.http.send(request, Limits { time, bytes: MAX_RESPONSE_BYTES }).await;
+        response.map(|response| response.map(Into::into)).map_err(request_error)
     }
 
     /// Asks briefly and without retries until the service has answered once. From then on it is treated like any other server.
@@ -111,13 +101,9 @@ impl StoreClient {
     }
 }
 
-/// The kind decides whether the request is retried, and `Unknown` never is.
-fn request_error(error: &hyper_util::client::legacy::Error) -> HttpError {
-    let problem = authorities::with_causes(error);
-    if authorities::is_about_a_certificate(&problem) {
-        return failed(HttpErrorKind::Unknown, authorities::advise(problem));
-    }
-    failed(if error.is_connect() { HttpErrorKind::Connect } else { HttpErrorKind::Request }, problem)
+/// The library retries a `Request` and never an `Unknown`. Every request here is safe to repeat, but a certificate stays refused.
+fn request_error(problem: String) -> HttpError {
+    failed(if is_about_a_certificate(&problem) { HttpErrorKind::Unknown } else { HttpErrorKind::Request }, problem)
 }
 
 fn no_credentials(cause: &str) -> HttpError {

@@ -5,9 +5,10 @@ use std::iter::successors;
 
 const ADVICE: &str = "If your company issued this certificate, add its authority to the system's store or to the file in SSL_CERT_FILE";
 
-/// Returns an error with its causes, which HTTP clients leave out of their own messages.
+/// Returns an error with those of its causes that it does not already name.
 pub fn with_causes(error: &dyn Error) -> String {
-    successors(error.source(), |&cause| cause.source()).fold(error.to_string(), |text, cause| format!("{text}: {cause}"))
+    let causes = successors(error.source(), |&cause| cause.source()).map(ToString::to_string);
+    causes.fold(error.to_string(), |text, cause| if text.contains(&cause) { text } else { format!("{text}: {cause}") })
 }
 
 /// Reads the message, because the clients wrap the TLS library's error in ways that hide its type.

@@ -17,7 +17,6 @@ use openidconnect::{
 };
 use serde::{Deserialize, Serialize};
 use time::{Duration, OffsetDateTime};
-use transport::Transport;
 use url::Url;
 
 mod claims;
@@ -57,7 +56,6 @@ pub struct Secrets {
 /// The providers' configurations and keys, as far as they were fetched.
 #[derive(Default)]
 pub struct Providers {
-    transport: Transport,
     ways: KnownWays,
     fetched: Mutex<HashMap<(ProviderId, String), Fetched>>,
 }
@@ -114,7 +112,7 @@ impl Providers {
         let fetched = self.metadata(provider, now).await?;
         let known = client(provider, redirect, &fetched.metadata)?;
         let request = known.exchange_code(AuthorizationCode::new(code.into())).map_err(|error| refused(&error))?;
-        let sender = WithSecret { transport: &self.transport, known: &self.ways, provider, metadata: &fetched.metadata };
+        let sender = WithSecret { known: &self.ways, provider, metadata: &fetched.metadata };
         let answer = request.set_pkce_verifier(PkceCodeVerifier::new(secrets.verifier.clone())).request_async(&sender).await;
         let answer = answer.map_err(|error| match error {
             RequestTokenError::Request(error) => error,
@@ -137,7 +135,7 @@ impl Providers {
 
         let mut claims = Claims::of_verified(&token.to_string())?;
         if let Some(endpoint) = fetched.metadata.userinfo_endpoint().filter(|_| claims.are_incomplete(provider)) {
-            match self.transport.get_userinfo(endpoint.as_str(), answer.access_token().secret()).await {
+            match transport::get_userinfo(endpoint.as_str(), answer.access_token().secret()).await {
                 Ok(more) => claims.complete(more)?,
                 Err(error) => {
                     tracing::warn!(provider = provider.slug, %error, "userinfo failed");
@@ -158,7 +156,7 @@ impl Providers {
     }
 
     async fn fetch(&self, provider: &Provider, now: OffsetDateTime, for_a_key: bool) -> Result<Fetched, ProviderError> {
-        let metadata = discovery::discover(&provider.issuer, &self.transport).await?;
+        let metadata = discovery::discover(&provider.issuer).await?;
         let fetched = Fetched { metadata: Arc::new(metadata), at: now, for_a_key };
         self.fetched.lock().unwrap_or_else(PoisonError::into_inner).insert((provider.id, provider.issuer.clone()), fetched.clone());
         Ok(fetched)

@@ -6,10 +6,6 @@ use std::time::Duration;
 use async_trait::async_trait;
 use bytes::Bytes;
 use http::{Request, Response};
-use http_body_util::{BodyExt, Full, Limited};
-use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::rt::TokioExecutor;
 use opentelemetry::KeyValue;
 use opentelemetry::trace::TracerProvider;
 use opentelemetry_http::{HttpClient, HttpError};
@@ -17,8 +13,8 @@ use opentelemetry_otlp::{SpanExporter, WithExportConfig, WithHttpConfig};
 use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::SdkTracerProvider;
 use platform::clock::fresh_id;
+use platform::outgoing::{Client, Limits};
 use tokio::runtime::Handle;
-use tokio::time::timeout;
 use tracing::level_filters::LevelFilter;
 use tracing::{Level, Subscriber};
 use tracing_subscriber::Layer;
@@ -41,7 +37,7 @@ impl Traces {
     pub fn start(endpoint: &Url) -> Result<Self, ConfigError> {
         let exporter = SpanExporter::builder()
             .with_http()
-            .with_http_client(OtlpClient::new())
+            .with_http_client(OtlpClient { client: Client::direct(None), runtime: Handle::current() })
             .with_endpoint(endpoint.as_str())
             .with_timeout(EXPORT_TIMEOUT)
             .build()
@@ -74,25 +70,15 @@ impl Traces {
 /// The exporter's HTTP client. The exporter's thread has no reactor, so requests run on the tokio runtime.
 #[derive(Debug)]
 struct OtlpClient {
-    client: Client<HttpConnector, Full<Bytes>>,
+    client: Client,
     runtime: Handle,
-}
-
-impl OtlpClient {
-    fn new() -> Self {
-        Self { client: Client::builder(TokioExecutor::new()).build_http(), runtime: Handle::current() }
-    }
 }
 
 #[async_trait]
 impl HttpClient for OtlpClient {
     async fn send_bytes(&self, request: Request<Bytes>) -> Result<Response<Bytes>, HttpError> {
-        let sending = self.client.request(request.map(Full::new));
-        let work = async {
-            let (head, body) = sending.await?.into_parts();
-            Ok::<_, HttpError>(Response::from_parts(head, Limited::new(body, MAX_RESPONSE_BYTES).collect().await?.to_bytes()))
-        };
-        // The timeout also needs the runtime's timer, so it starts there.
-        self.runtime.spawn(async { timeout(EXPORT_TIMEOUT, work).await }).await??
+        let client = self.client.clone();
+        let limits = Limits { time: EXPORT_TIMEOUT, bytes: MAX_RESPONSE_BYTES };
+        Ok(self.runtime.spawn(async move { client.send(request, limits).await }).await??)
     }
 }

@@ -119,7 +119,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     }
     let skipped: Vec<String> = corrected.iter().filter(|(_, one)| one.action == Some(Action::Skip)).map(|(path, _)| path.clone()).collect();
     run.sender.remember(&run.inventory, &skipped).await?;
-    run.sender.network = import.fetch_pictures.then(Network::new).transpose()?;
+    run.sender.network = import.fetch_pictures.then(Network::new);
     corrections.send(&run.sender, &rows, false).await?;
     let mut failed = run.send_all(&mut rows, |row| !corrections.delays(row)).await?;
     corrections.send(&run.sender, &rows, true).await?;

@@ -1,10 +1,9 @@
 //! Why a connection's request got no answer, in words for a team's admin. They hold no path, no resolved address and nothing that the
 //! other side said, because those can be secrets.
 
-use std::error::Error;
-
+use super::connector::NO_CERTIFICATES;
 use super::filter::Target;
-use crate::authorities::{is_about_a_certificate, is_from_an_unknown_authority, with_causes};
+use crate::authorities::{is_about_a_certificate, is_from_an_unknown_authority};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Failure {
@@ -28,13 +27,14 @@ pub(super) enum Failure {
 
 impl Failure {
     /// Reads the message, because the client hides the types of its errors.
-    pub fn of(error: &dyn Error) -> Self {
-        match with_causes(error) {
+    pub fn of(cause: &str) -> Self {
+        match cause {
+            text if text.contains(NO_CERTIFICATES) => Self::NoAuthorities,
             text if text.contains("tunnel error: proxy authorization required") => Self::ProxyPassword,
             text if text.contains("tunnel error: unsuccessful") => Self::ProxyRefused,
             text if text.contains("tunnel error") => Self::ProxyUnreachable,
-            text if is_from_an_unknown_authority(&text) => Self::UnknownAuthority,
-            text if is_about_a_certificate(&text) => Self::BadCertificate,
+            text if is_from_an_unknown_authority(text) => Self::UnknownAuthority,
+            text if is_about_a_certificate(text) => Self::BadCertificate,
             text if text.contains("received corrupt message") => Self::NoTls,
             _ => Self::Broken,
         }

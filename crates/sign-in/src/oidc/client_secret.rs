@@ -19,7 +19,7 @@ use serde_json::Value;
 use url::form_urlencoded::{Serializer, byte_serialize};
 
 use super::discovery::Metadata;
-use super::transport::Transport;
+use super::transport;
 use super::{ProviderError, refused};
 
 const ADVICE: &str = "The provider refused the client id or secret. Enter both again, and check that the secret has not expired and \
@@ -38,7 +38,6 @@ pub struct KnownWays(Mutex<HashMap<ProviderId, Way>>);
 
 /// Sends a request that the library has made with the encoded header.
 pub struct WithSecret<'a> {
-    pub transport: &'a Transport,
     pub known: &'a KnownWays,
     pub provider: &'a Provider,
     pub metadata: &'a Metadata,
@@ -81,7 +80,7 @@ impl WithSecret<'_> {
     async fn send(&self, request: HttpRequest) -> Result<HttpResponse, ProviderError> {
         let mut refusals = Vec::new();
         for way in self.ways() {
-            let response = self.transport.send(self.rewrite(request.clone(), way)?).await?;
+            let response = transport::send(self.rewrite(request.clone(), way)?).await?;
             if response.status().is_success() {
                 self.known.0.lock().unwrap_or_else(PoisonError::into_inner).insert(self.provider.id, way);
                 return Ok(response);

@@ -40,12 +40,12 @@ pub type Metadata = ProviderMetadata<
 >;
 
 /// An issuer has the same configuration's address with and without a last slash (section 4.1), so the configuration says which is meant.
-pub async fn discover(issuer: &str, transport: &Transport) -> Result<Metadata, ProviderError> {
+pub async fn discover(issuer: &str) -> Result<Metadata, ProviderError> {
     let url = |issuer: String| IssuerUrl::new(issuer).map_err(|error| refused(&error));
-    let mut found = Metadata::discover_async(url(issuer.into())?, transport).await;
+    let mut found = Metadata::discover_async(url(issuer.into())?, &Transport).await;
     if matches!(found, Err(DiscoveryError::Validation(_))) {
         let other = issuer.strip_suffix('/').map_or_else(|| format!("{issuer}/"), str::to_owned);
-        let second = Metadata::discover_async(url(other)?, transport).await;
+        let second = Metadata::discover_async(url(other)?, &Transport).await;
         if !matches!(second, Err(DiscoveryError::Validation(_))) {
             found = second;
         }

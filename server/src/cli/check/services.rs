@@ -5,11 +5,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures::{FutureExt, StreamExt};
 use mail::{Email, MailError};
+use platform::authorities::with_causes;
 use platform::clock::fresh_id;
 use tokio::time::{Instant, sleep};
 
 use super::Verdict;
-use crate::cli::{probe, serve};
+use crate::cli::serve;
 use crate::config::{PictureConfig, ServeConfig};
 
 pub const BUCKET_ADVICE: &str = "Check QUORUM_PICTURES, AWS_ENDPOINT, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.";
@@ -31,7 +32,7 @@ pub async fn pictures(settings: &PictureConfig) -> Result<Verdict, String> {
     match store.round_trip().await {
         Ok(true) => Ok(Verdict::Ok("A test file was stored and read back.".into())),
         Ok(false) => Err(format!("A test file came back changed. {advice}")),
-        Err(error) => Err(format!("A test file could not be stored and read back: {}. {advice}", probe::describe(&error))),
+        Err(error) => Err(format!("A test file could not be stored and read back: {}. {advice}", with_causes(&error))),
     }
 }
 

@@ -82,4 +82,11 @@ async fn commands_go_through_the_environments_proxy(db: PgPool) {
     assert!(requests.is_empty());
     let refused = status(&far, &[("HTTPS_PROXY", &url.replace("pw", "outdated"))]).await;
     assert!(refused.contains("through the proxy") && !refused.contains("outdated"), "{refused}");
+    let socks = status(&far, &[("ALL_PROXY", &format!("socks5://{proxy}"))]).await;
+    assert!(socks.contains("Connecting directly.") && !socks.contains("through the proxy"), "{socks}");
+
+    // Only https needs certificates.
+    let none = [("SSL_CERT_FILE", "/dev/null"), ("SSL_CERT_DIR", "")];
+    assert!(status(&world.server.url, &none).await.starts_with("Nothing needs you."));
+    assert!(status(&far, &none).await.contains("certificates cannot be read"));
 }

@@ -1,7 +1,7 @@
 //! A network that only records, and a server on loopback that takes one connection.
 
 use std::net::{IpAddr, SocketAddr};
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex};
 
 use http::{Request, Response};
 use rustls::RootCertStore;
@@ -10,7 +10,7 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
-use super::{Failure, Guarded, Network, Outgoing, System};
+use super::{Failure, Guarded, Network, System};
 
 pub const OK: &[u8] = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
 
@@ -60,12 +60,12 @@ pub fn client(allow: &str, proxy: Option<&TcpListener>) -> (Guarded, TlsAcceptor
     let issued = rcgen::generate_simple_self_signed(["chat.test".to_owned()]).unwrap();
     let mut roots = RootCertStore::empty();
     roots.add(issued.cert.der().clone()).unwrap();
-    let certificates = Outgoing(OnceLock::from(Ok(crate::tls::client().with_root_certificates(roots).with_no_client_auth())));
+    let tls = Some(Arc::new(crate::tls::client().with_root_certificates(roots).with_no_client_auth()));
     let key = PrivatePkcs8KeyDer::from(issued.signing_key.serialize_der());
     let server = crate::tls::server().with_no_client_auth().with_single_cert(vec![issued.cert.der().clone()], key.into()).unwrap();
     let proxy = proxy.map(|proxy| format!("ada:hunter2@{}", proxy.local_addr().unwrap()).parse().unwrap());
     let client = Guarded::new(allow.split_whitespace().map(|entry| entry.parse().unwrap()).collect(), proxy);
-    (Guarded { certificates, ..client }, TlsAcceptor::from(Arc::new(server)))
+    (Guarded { tls, ..client }, TlsAcceptor::from(Arc::new(server)))
 }
 
 pub async fn listen() -> TcpListener {
