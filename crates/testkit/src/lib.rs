@@ -12,6 +12,8 @@ pub mod commits;
 #[cfg(feature = "database")]
 pub mod database;
 #[cfg(feature = "database")]
+pub mod lists;
+#[cfg(feature = "database")]
 pub mod locks;
 #[cfg(feature = "database")]
 pub mod outlet;

@@ -4,8 +4,6 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use model::decision::{Decision, Decisions, Fate, LeadingDecision};
-use model::design::DesignSummary;
-use model::page::Page;
 use model::practice::{AnswerChoice, Checklist};
 use model::review::ReviewBoard;
 use model::thread::Thread;
@@ -158,7 +156,7 @@ async fn serve_facts(url: &str, facts: &Facts) -> (Running, Browser) {
     for comment in &facts.comments {
         let threads: Vec<Thread> = browser.rpc("threads/list", &[("proposal", &comment.proposal)]).await.json();
         assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
-        assert_found(&browser, facts, comment, &threads).await;
+        assert_found(&server.url, facts, comment, &threads).await;
     }
     Browser::new(&server.url, &server.url).sign_in(&facts.email, &facts.password).await.assert_ok();
     for head in &facts.heads {
@@ -193,13 +191,17 @@ async fn assert_keeps_checklist(browser: &Browser, proposal: &str) {
 }
 
 /// Searches the teams for a comment, and expects a link to its thread.
-async fn assert_found(browser: &Browser, facts: &Facts, comment: &Comment, threads: &[Thread]) {
+async fn assert_found(url: &str, facts: &Facts, comment: &Comment, threads: &[Thread]) {
     let thread = threads.iter().find(|thread| thread.comments.iter().any(|found| found.body == comment.body)).expect("its thread");
     let mut links = Vec::new();
     for head in &facts.heads {
-        let search = serde_json::json!({ "team": head.team, "filter": { "search": comment.body } });
-        let page: Page<DesignSummary> = TestResponse::send(browser.request(Method::POST, "/rpc/designs/list").json(&search)).await.json();
-        links.extend(page.items.into_iter().flat_map(|design| design.hits).map(|hit| hit.link));
+        let path = format!("/api/v1/teams/{}/designs", head.team);
+        let token = &facts.files.iter().find(|file| file.path.starts_with(&path)).expect("a text of the team").token;
+        let words: String = url::form_urlencoded::byte_serialize(comment.body.as_bytes()).collect();
+        let search = Browser::new(url, url).request_without_origin(Method::GET, &format!("{path}?search={words}")).bearer_auth(token);
+        let page: serde_json::Value = TestResponse::send(search).await.json();
+        let hits = page["items"].as_array().expect("designs").iter().flat_map(|design| design["hits"].as_array().expect("hits"));
+        links.extend(hits.map(|hit| hit["link"].as_str().expect("a link").to_owned()));
     }
     assert!(links.iter().any(|link| link.ends_with(&thread.id.to_string())), "{comment:?} is not among {links:?}");
 }

@@ -1,7 +1,7 @@
 //! Designs: listing, searching, creating and changing them.
 
 use model::decision::{Decision, DecisionSummary, LeadingDecision};
-use model::design::{Backlink, DesignCard, DesignFilter, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
+use model::design::{Backlink, DesignCard, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
 use model::ids::{OwnerId, ProposalId};
 use model::lifecycle::Clearance;
 use model::listing::{ListQuery, Listing};
@@ -24,9 +24,6 @@ pub mod imported;
 pub mod record;
 
 operations! {
-    /// Lists a team's designs, 50 per page: most recently changed first, or those that have every word of `filter.search`.
-    ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list", continue_as: true;
-
     /// Lists the 50 designs of a team with the latest activity. An import is no activity.
     ListActiveDesigns { team: String } -> Vec<DesignSummary>, rpc: "/rpc/designs/active", typescript: true, continue_as: true;
 
@@ -312,7 +309,7 @@ operations! {
         is_strict: true,
     };
 
-    /// [`ListDesigns`] or a ranked search, with the filter as a query string.
+    /// Lists a team's designs: most recently changed first, those that have every word of `search`, or ranked by `query`.
     #[derive(ToSchema)]
     QueryDesigns {
         /// The team's slug

@@ -1,6 +1,5 @@
 //! Ranked search, and the earlier decisions that resemble a proposal.
 
-use model::design::DesignFilter;
 use model::ids::ProposalId;
 use model::proposal::ClosedAs;
 use model::search::{EarlierDecision, SearchResults};
@@ -12,16 +11,6 @@ use crate::rest::{Answer, ToSchema, all, enums};
 use crate::standing::brief::StandingItem;
 
 operations! {
-    /// Ranks a team's designs and comments by the words in `filter.search`, 20 per page. Any word is enough, but a phrase in quotation
-    /// marks is required. Without words, nothing is found.
-    SearchDesigns {
-        team: String,
-        filter: DesignFilter,
-        /// Whether to leave mistyped words as they are.
-        #[serde(default)]
-        exact: bool,
-    } -> SearchResults, rpc: "/rpc/search/designs";
-
     /// Returns the six best results of up to 50 teams, ranked as one library. Skips a team that the caller cannot read.
     SearchTeams {
         /// Their slugs. Of equal results, that of the earlier team comes first.

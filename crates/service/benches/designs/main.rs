@@ -11,7 +11,7 @@ mod ranked;
 
 use std::time::{Duration, Instant};
 
-use api::designs::{BrowseDesigns, ListDesigns};
+use api::designs::BrowseDesigns;
 use api::home::GetHome;
 use api::inboxes::GetInbox;
 use api::reviews::GetGate;
@@ -23,6 +23,7 @@ use platform::clock::Clock;
 use service::{Links, Passwords, Service, ServiceConfig};
 use sqlx::PgPool;
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
+use testkit::lists::list_designs;
 use tokio_util::task::TaskTracker;
 
 /// How often each query runs.
@@ -74,9 +75,7 @@ async fn measure(db: &PgPool) -> bool {
     for (question, filter) in list_queries() {
         // A new service each time, because all rounds together exceed one account's limit on searches.
         let service = new_service(db);
-        let list = async || {
-            service.call(&caller, ListDesigns { team: fill::SLUG.into(), filter: filter.clone() }).await.expect("an answer").items.len()
-        };
+        let list = async || list_designs(&service, &caller, fill::SLUG, filter.clone()).await.expect("an answer").items.len();
         within_target &= time_query(&question, LIST_TARGET, list).await;
     }
     within_target &= time_team_page(&service, &caller).await;

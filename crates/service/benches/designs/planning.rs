@@ -1,6 +1,5 @@
 //! How long PostgreSQL plans and executes a mix of everyday requests. The server must have `pg_stat_statements` in `shared_preload_libraries`.
 
-use api::designs::ListDesigns;
 use api::home::GetHome;
 use api::proposals::{GetOutline, ReadProposal, RefreshProposal, SendForReview};
 use api::threads::{CommentOnQuote, Reply, ResolveThread};
@@ -10,6 +9,7 @@ use service::DesignImport;
 use service::Service;
 use sqlx::PgPool;
 use sqlx::postgres::PgPoolOptions;
+use testkit::lists::list_designs;
 
 use crate::fill::SLUG;
 use crate::{list_queries, new_service};
@@ -41,7 +41,7 @@ pub async fn measure(db: &PgPool, caller: &Caller) {
 async fn review_a_design(service: &Service, caller: &Caller) {
     service.call(caller, GetHome { all_teams: false, rows: 0 }).await.expect("Home");
     for (_, filter) in list_queries().into_iter().take(3) {
-        service.call(caller, ListDesigns { team: SLUG.into(), filter }).await.expect("a list");
+        list_designs(service, caller, SLUG, filter).await.expect("a list");
     }
     let import = DesignImport { title: "Ledger".into(), markdown: b"# Ledger\n\nIt is written twice.\n".into(), restricted: false };
     let proposal = service.import_design(caller, SLUG, import).await.expect("a design").proposal;

@@ -2,9 +2,11 @@
 
 use std::time::Instant;
 
-use api::search::{ListRelatedDesigns, SearchDesigns, SearchTeams};
+use api::designs::BrowseDesigns;
+use api::search::{ListRelatedDesigns, SearchTeams};
 use model::account::Caller;
 use model::design::DesignFilter;
+use model::listing::ListQuery;
 use service::{DesignImport, Service};
 use sqlx::PgPool;
 
@@ -33,8 +35,8 @@ pub async fn measure(db: &PgPool, caller: &Caller) -> bool {
     for (question, filter) in searches.chain(questions).collect::<Vec<_>>() {
         let service = new_service(db);
         let list = async || {
-            let search = SearchDesigns { team: SLUG.into(), filter: filter.clone(), exact: false };
-            service.call(caller, search).await.expect("an answer").items.len()
+            let query = ListQuery { filter: filter.clone(), ..ListQuery::default() };
+            service.call(caller, BrowseDesigns { team: SLUG.into(), query }).await.expect("an answer").page.items.len()
         };
         within_target &= time_query(&format!("ranked {question}"), LIST_TARGET, list).await;
         if filter.proposal.is_none() {

@@ -14,7 +14,7 @@
 
 use std::collections::HashMap;
 
-use api::search::{SearchDesigns, SearchTeams};
+use api::search::SearchTeams;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::design::DesignFilter;
@@ -81,13 +81,6 @@ pub(super) struct Selection {
 }
 
 #[async_trait]
-impl Handle<SearchDesigns> for Service {
-    async fn handle(&self, caller: &Caller, SearchDesigns { team, filter, exact }: SearchDesigns) -> Result<SearchResults> {
-        self.search_team(caller, team, &filter, exact, false).await
-    }
-}
-
-#[async_trait]
 impl Handle<SearchTeams> for Service {
     async fn handle(&self, caller: &Caller, SearchTeams { teams: slugs, query, exact }: SearchTeams) -> Result<SearchResults> {
         let mut teams: Vec<(TeamId, String)> = Vec::new();
@@ -106,17 +99,10 @@ impl Handle<SearchTeams> for Service {
 }
 
 impl Service {
-    /// With `is_by_design`, a design and its comments share one row.
-    pub(crate) async fn search_team(
-        &self,
-        caller: &Caller,
-        slug: String,
-        filter: &DesignFilter,
-        is_exact: bool,
-        is_by_design: bool,
-    ) -> Result<SearchResults> {
+    /// A design and its comments share one row.
+    pub(crate) async fn search_team(&self, caller: &Caller, slug: String, filter: &DesignFilter, is_exact: bool) -> Result<SearchResults> {
         let teams = vec![(self.authorize_team(caller, &slug, Permission::Read).await?.team, slug)];
-        self.search(caller, Search { teams, filter, is_exact, is_by_design, page_size: PAGE_SIZE, selection: None }).await
+        self.search(caller, Search { teams, filter, is_exact, is_by_design: true, page_size: PAGE_SIZE, selection: None }).await
     }
 
     /// Takes the team with its slug. The caller has checked access.

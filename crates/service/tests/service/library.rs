@@ -16,7 +16,7 @@ mod moved_references;
 mod moves;
 mod owned_sections;
 mod owners;
-mod ranking;
+pub mod ranking;
 mod references;
 mod removed_pictures;
 pub mod search;

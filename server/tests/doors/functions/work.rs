@@ -47,10 +47,6 @@ fn designs_read() -> Vec<Row> {
     vec![
         function("designs/active", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug }))),
         function("designs/browse", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "query": {} }))),
-        function("designs/list", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "filter": {} }))),
-        function("search/designs", Read, "shows Kestrel ledger", |ids| {
-            Body::Json(json!({ "team": ids.slug, "filter": { "search": "ledger" } }))
-        }),
         // It skips the teams that the caller cannot read.
         function("search/teams", Account, "done", |ids| Body::Json(json!({ "teams": [ids.slug], "query": "ledger" }))),
         function("search/related", Read, "done", proposal),

@@ -1,7 +1,7 @@
 //! Lists or searches a team's designs.
 
 use api::designs::answers::DesignListing;
-use api::designs::{ListActiveDesigns, ListDesigns, QueryDesigns};
+use api::designs::{ListActiveDesigns, QueryDesigns};
 use async_trait::async_trait;
 use db::designs::Browse;
 use model::account::Caller;
@@ -30,16 +30,7 @@ impl Handle<QueryDesigns> for Service {
         if !filter.search.trim().is_empty() {
             return Err(Error::invalid("query", "Use “query” or “search”, not both."));
         }
-        self.search_team(caller, team, &DesignFilter { search: query, ..filter }, exact, true).await.map(DesignListing::Ranked)
-    }
-}
-
-#[async_trait]
-impl Handle<ListDesigns> for Service {
-    async fn handle(&self, caller: &Caller, ListDesigns { team, filter }: ListDesigns) -> Result<Page<DesignSummary>> {
-        let mut page = self.list_designs(caller, &team, &filter).await?;
-        self.add_statuses(&mut page.items).await?;
-        Ok(page)
+        self.search_team(caller, team, &DesignFilter { search: query, ..filter }, exact).await.map(DesignListing::Ranked)
     }
 }
 

@@ -3,8 +3,7 @@
 use std::collections::HashSet;
 
 use api::designs::{
-    ArchiveDesign, CreateDesign, CreateProposal, DeleteDesign, GetDesign, GetHistory, ListDesigns, ListTemplates, ReadAccepted,
-    RenameDesign, SetLabels,
+    ArchiveDesign, CreateDesign, CreateProposal, DeleteDesign, GetDesign, GetHistory, ListTemplates, ReadAccepted, RenameDesign, SetLabels,
 };
 use api::proposals::{CloseProposal, GetProposal, HoldProposal, MergeProposal};
 use api::reviews::WithdrawReview;
@@ -17,13 +16,14 @@ use model::review::Verdict;
 use model::thread::Kind;
 use service::DesignImport;
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// Returns the design numbers on all pages of a filtered list.
 async fn numbers(world: &World, filter: DesignFilter) -> Vec<i32> {
     let (mut all, mut filter) = (Vec::new(), filter);
     loop {
-        let page = world.service.call(&world.ada, ListDesigns { team: SLUG.into(), filter: filter.clone() }).await.unwrap();
+        let page = list_designs(&world.service, &world.ada, SLUG, filter.clone()).await.unwrap();
         assert!(page.items.len() <= 50, "a page has at most 50 lines");
         all.extend(page.items.iter().map(|line| line.number));
         match page.next {
@@ -173,7 +173,7 @@ async fn pagination_lists_each_design_once_with_the_last_changed_first(db: PgPoo
     assert_eq!(accepted.len(), 43);
     assert!(accepted.iter().all(|number| number % 3 == 0));
     let bogus = DesignFilter { after: Some("nonsense".into()), ..Default::default() };
-    assert_eq!(invalid_field(world.service.call(&world.ada, ListDesigns { team: SLUG.into(), filter: bogus }).await), "after");
+    assert_eq!(invalid_field(list_designs(&world.service, &world.ada, SLUG, bogus).await), "after");
 }
 
 #[testkit::test]
@@ -183,9 +183,7 @@ async fn a_summary_shows_state_reviewers_verdicts_and_open_threads(db: PgPool) {
     world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     let settled = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
     world.service.call(&world.ada, ResolveThread { thread: settled, resolved: true }).await.unwrap();
-    let line = async || {
-        world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter: DesignFilter::default() }).await.unwrap().items.remove(0)
-    };
+    let line = async || list_designs(&world.service, &world.vi, SLUG, DesignFilter::default()).await.unwrap().items.remove(0);
     let before = line().await;
     assert_eq!((before.proposal, before.open_threads), (Some((1, ProposalState::InReview)), 1));
     assert_eq!(before.reviewers.iter().map(|(who, verdict)| (who.name.as_str(), *verdict)).collect::<Vec<_>>(), [("Bo", None)]);

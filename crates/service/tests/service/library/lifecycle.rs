@@ -1,6 +1,6 @@
 //! A design's lifecycle after its merge, and the status reported to pipelines that wait for it.
 
-use api::designs::{ChangeDesignState, CreateProposal, GetClearance, GetDecision, GetDesign, GetHistory, ListDesigns, SetReviewBy};
+use api::designs::{ChangeDesignState, CreateProposal, GetClearance, GetDecision, GetDesign, GetHistory, SetReviewBy};
 use api::proposals::MergeProposal;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
@@ -8,6 +8,7 @@ use model::error::{AppError, Result};
 use model::lifecycle::RelatedDesign;
 use serde_json::json;
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, World, conflict_code, invalid_field, read};
 
 /// Changes a design's state.
@@ -114,13 +115,8 @@ async fn a_review_date_uses_the_teams_time_zone_and_overdue_designs_are_listed(d
     let world = world_with_accepted_designs(db, 2).await;
     let overdue = || async {
         let filter = DesignFilter { overdue: true, ..DesignFilter::default() };
-        let listed = world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter: filter.clone() }).await.unwrap().items;
-        let found = world
-            .service
-            .call(&world.vi, ListDesigns { team: SLUG.into(), filter: DesignFilter { search: "ledger".into(), ..filter } })
-            .await
-            .unwrap()
-            .items;
+        let listed = list_designs(&world.service, &world.vi, SLUG, filter.clone()).await.unwrap().items;
+        let found = list_designs(&world.service, &world.vi, SLUG, DesignFilter { search: "ledger".into(), ..filter }).await.unwrap().items;
         assert_eq!(listed, found.into_iter().map(|line| model::design::DesignSummary { hits: Vec::new(), ..line }).collect::<Vec<_>>());
         listed.into_iter().map(|line| (line.number, line.overdue)).collect::<Vec<_>>()
     };

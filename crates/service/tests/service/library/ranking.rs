@@ -1,11 +1,12 @@
 //! Ranked search: what a query finds, and how its rows read.
 
 use api::designs::answers::DesignListing;
-use api::designs::{ArchiveDesign, QueryDesigns};
+use api::designs::{ArchiveDesign, BrowseDesigns, QueryDesigns};
 use api::proposals::{CloseProposal, MergeProposal};
-use api::search::{SearchDesigns, SearchTeams};
+use api::search::SearchTeams;
 use model::design::{DesignFilter, DesignState};
 use model::ids::ProposalId;
+use model::listing::{ListQuery, Listing};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::search::{SearchResult, SearchResults};
@@ -37,8 +38,21 @@ async fn reject(world: &World, proposal: ProposalId, reason: &str) {
     world.service.call(&world.ada, close).await.unwrap();
 }
 
-fn request(typed: &str) -> SearchDesigns {
-    SearchDesigns { team: SLUG.into(), filter: DesignFilter { search: typed.into(), ..DesignFilter::default() }, exact: false }
+/// Searches in the palette, which shows six rows.
+fn request(typed: &str) -> SearchTeams {
+    SearchTeams { teams: vec![SLUG.into()], query: typed.into(), exact: false }
+}
+
+/// Searches on the team's page, as the viewer.
+async fn browse(world: &World, typed: &str, filter: DesignFilter) -> Listing {
+    let query = ListQuery { filter: DesignFilter { search: typed.into(), ..filter }, ..ListQuery::default() };
+    world.service.call(&world.vi, BrowseDesigns { team: SLUG.into(), query }).await.unwrap()
+}
+
+/// Returns the design's number in each row of the team's page.
+pub fn row_numbers(listing: &Listing) -> Vec<i32> {
+    let number = |from: &str| from.strip_prefix("D-")?.split(' ').next()?.parse().ok();
+    listing.page.items.iter().map(|row| number(&row.from).expect("a row names its design")).collect()
 }
 
 async fn search(world: &World, typed: &str) -> SearchResults {
@@ -152,7 +166,7 @@ async fn a_word_that_nothing_has_is_corrected_unless_that_is_switched_off(db: Pg
         assert_eq!(corrections, Vec::from_iter((!used.is_empty()).then_some((typed, used))));
         assert_eq!(results.items.is_empty(), used.is_empty(), "{typed}");
     }
-    let exact = world.service.call(&world.vi, SearchDesigns { exact: true, ..request("gateway overnihgt") }).await.unwrap();
+    let exact = world.service.call(&world.vi, SearchTeams { exact: true, ..request("gateway overnihgt") }).await.unwrap();
     assert_eq!((exact.corrections.len(), &exact.items[0].missing[..]), (0, &["overnihgt".to_owned()][..]));
     assert_eq!(search(&world, "\"overnihgt\"").await, SearchResults::default());
 }
@@ -238,9 +252,8 @@ async fn results_are_filtered_and_paged_and_the_palette_covers_the_teams_that_on
     while world.service.rank_due_designs().await.unwrap() > 0 {}
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 23, archived: true }).await.unwrap();
     let filtered = async |filter: DesignFilter| {
-        let filter = DesignFilter { search: "queue".into(), ..filter };
-        let results = world.service.call(&world.vi, SearchDesigns { filter, ..request("") }).await.unwrap();
-        (results.items.iter().map(|row| row.design.number).collect::<Vec<_>>(), results.total, results.next)
+        let listing = browse(&world, "queue", filter).await;
+        (row_numbers(&listing), listing.total, listing.page.next)
     };
     let (listed, total, after) = filtered(DesignFilter::default()).await;
     assert_eq!((listed, total), ((3..=22).rev().collect(), 22));

@@ -3,19 +3,20 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
-use api::designs::{ArchiveDesign, CreateProposal, FindDesigns, ListDesigns, RenameDesign};
+use api::designs::{ArchiveDesign, CreateProposal, FindDesigns, RenameDesign};
 use api::proposals::{CloseProposal, FindCandidates, MergeProposal, ReopenProposal};
 use model::design::{DesignFilter, DesignSummary};
 use model::page::Page;
 use platform::clock::Clock;
 use service::DesignImport;
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, TEXT, World, service};
 use time::Duration;
 
 pub async fn search(world: &World, words: &str) -> Page<DesignSummary> {
     let filter = DesignFilter { search: words.into(), ..Default::default() };
-    world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap()
+    list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap()
 }
 
 pub async fn matching_numbers(world: &World, words: &str) -> Vec<i32> {
@@ -78,13 +79,11 @@ async fn other_teams_and_archived_designs_are_excluded(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", TEXT).await;
     let filter = DesignFilter { search: "ledger".into(), ..Default::default() };
-    assert!(
-        world.service.call(&world.eve, ListDesigns { team: "elsewhere".into(), filter: filter.clone() }).await.unwrap().items.is_empty()
-    );
+    assert!(list_designs(&world.service, &world.eve, "elsewhere", filter.clone()).await.unwrap().items.is_empty());
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert_eq!(matching_numbers(&world, "ledger").await, [0_i32; 0]);
     let archived = DesignFilter { archived: true, ..filter };
-    assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter: archived }).await.unwrap().items.len(), 1);
+    assert_eq!(list_designs(&world.service, &world.vi, SLUG, archived).await.unwrap().items.len(), 1);
 }
 
 #[testkit::test]
@@ -122,7 +121,7 @@ async fn an_edit_just_before_archiving_is_found_in_the_archive(db: PgPool) {
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
     let filter = DesignFilter { search: "sharding".into(), archived: true, ..Default::default() };
-    assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap().items.len(), 1);
+    assert_eq!(list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap().items.len(), 1);
 }
 
 #[testkit::test]
@@ -163,7 +162,7 @@ async fn results_are_paginated_without_duplicates(db: PgPool) {
     let (mut numbers, mut after) = (Vec::new(), None);
     loop {
         let filter = DesignFilter { search: "que".into(), after, ..Default::default() };
-        let page = world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap();
+        let page = list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap();
         numbers.extend(page.items.iter().map(|line| line.number));
         after = page.next;
         if after.is_none() {

@@ -1,6 +1,6 @@
 //! Search in threads and decisions, and where each kind of hit opens.
 
-use api::designs::{CreateProposal, ListDesigns};
+use api::designs::CreateProposal;
 use api::proposals::{CloseProposal, MergeProposal, ReopenProposal};
 use api::readers::SetRestricted;
 use api::threads::{DraftReply, EditComment, PublishDraft, Reply};
@@ -10,6 +10,7 @@ use model::proposal::ClosedAs;
 use model::search::HitKind;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, TEXT, World};
 
 use crate::library::search::{import, matching_numbers, search};
@@ -99,7 +100,7 @@ async fn texts_rank_above_threads_and_only_readers_find_a_restricted_thread(db: 
     world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
     assert_eq!(matching_numbers(&world, "sharding").await, [2]);
     let filter = DesignFilter { search: "sharding".into(), ..Default::default() };
-    assert_eq!(world.service.call(&world.ada, ListDesigns { team: SLUG.into(), filter }).await.unwrap().items.len(), 2);
+    assert_eq!(list_designs(&world.service, &world.ada, SLUG, filter).await.unwrap().items.len(), 2);
 }
 
 /// 120 designs have the word in a comment, the first 80 in 60 sections each, which is too many to rank, and the first 30 in the title.
@@ -120,7 +121,7 @@ async fn pages_list_each_design_once_titles_first_and_threads_last(db: PgPool) {
     let (mut numbers, mut after) = (Vec::new(), None);
     for _ in 0..3 {
         let filter = DesignFilter { search: "queue".into(), after, ..Default::default() };
-        let page = world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap();
+        let page = list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap();
         numbers.extend(page.items.iter().map(|line| line.number));
         after = page.next;
     }

@@ -1,12 +1,11 @@
 //! Home: its sections, the one status, nudges, and what an owner or a newcomer sees.
 
-use api::designs::{CreateProposal, ListDesigns, ListProposals};
+use api::designs::{CreateProposal, ListActiveDesigns, ListProposals};
 use api::hand_over::HandOver;
 use api::home::{GetHome, Nudge, SetTurnDone};
 use api::proposals::{GetProposal, MergeProposal, SendForReview};
 use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
-use model::design::DesignFilter;
 use model::home::Section::{Decided, NeedsYou, Ready, Stuck, Waiting};
 use model::home::{Home, HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
@@ -44,13 +43,13 @@ fn later(world: &World, days: i64) -> World {
     World { service: service(&world.db, Clock::from_fn(move || Clock::system().now() + Duration::days(days))), ..world.clone() }
 }
 
-/// Asserts D-1 P-1's status in the bar, the team's list, the design's list and on Home.
+/// Asserts D-1 P-1's status in the bar, the list of active designs, the design's list and on Home.
 async fn assert_status(world: &World, status: Status) {
     let (service, ada) = (&world.service, &world.ada);
     let bar = service.call(ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().status();
-    let designs = service.call(ada, ListDesigns { team: SLUG.into(), filter: DesignFilter::default() }).await.unwrap();
+    let designs = service.call(ada, ListActiveDesigns { team: SLUG.into() }).await.unwrap();
     let proposals = service.call(ada, ListProposals { team: SLUG.into(), number: 1, after: None }).await.unwrap();
-    let listed = designs.items[0].current.as_ref().unwrap().status;
+    let listed = designs[0].current.as_ref().unwrap().status;
     assert_eq!([bar, listed, proposals.items[0].status, only_row(world, ada).await.status], [status; 4]);
 }
 

@@ -1,11 +1,11 @@
 //! Data stored by an earlier release works in this release.
 
-use api::designs::ListDesigns;
 use api::integrations::ListConnections;
 use model::design::DesignFilter;
 use model::error::AppError;
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, World};
 
 /// A revision in review in format 0031. Bo's comment ended his request, Cy archived hers, and Di is requested again after a verdict.
@@ -42,7 +42,7 @@ async fn format_0031_keeps_its_review_requests_and_is_searched_without_accents(d
         assert_eq!(world.your_turn(who).await, waits, "{}", who.name);
     }
     let filter = DesignFilter { search: "lodz".into(), ..DesignFilter::default() };
-    assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap().items.len(), 1);
+    assert_eq!(list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap().items.len(), 1);
 }
 
 /// Four pictures in format 0043. The restricted D-1 has the first three: in a revision, in its log, and in a revision like the open D-2.

@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
-use api::designs::{ListDesigns, RenameDesign};
+use api::designs::{BrowseDesigns, RenameDesign};
 use api::proposals::{CompareSides, ReadProposal, RestoreRevision};
 use api::reviews::GetGate;
 use api::threads::{Reply, StartThread};
 use bus::Bus;
 use bytes::Bytes;
 use model::account::Caller;
-use model::design::DesignFilter;
 use model::diff::DiffMode;
 use model::error::{AppError, Result};
 use model::ids::ProposalId;
+use model::listing::ListQuery;
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::thread::{Kind, NewThread, ThreadTarget};
@@ -162,7 +162,7 @@ async fn the_server_returns_503_while_the_log_cannot_be_written_and_then_recover
         ("start a thread", status(service.call(bo, StartThread { id: None, thread: new }).await.map(drop)), 503),
         // Anything that does not need the live text still works.
         ("a revision", status(service.call(bo, ReadProposal { proposal, side: ComparisonSide::Revision(1) }).await.map(drop)), 200),
-        ("list", status(service.call(bo, ListDesigns { team: SLUG.into(), filter: DesignFilter::default() }).await.map(drop)), 200),
+        ("list", status(service.call(bo, BrowseDesigns { team: SLUG.into(), query: ListQuery::default() }).await.map(drop)), 200),
         ("reply", status(service.call(bo, Reply { id: None, thread, body: "Hm.".into() }).await.map(drop)), 200),
         ("review", status(world.review(bo, proposal, 1, Verdict::Comment).await.map(drop)), 200),
     ];

@@ -4,9 +4,10 @@ use api::designs::answers::DesignListing;
 use api::designs::{CreateProposal, DeleteDesign, QueryDesigns, RenameDesign};
 use api::proposals::CloseProposal;
 use api::reviews::SubmitReview;
-use api::search::SearchDesigns;
+use api::search::SearchTeams;
 use api::team_life::MoveDesign;
 use api::threads::{DraftReply, EditComment, Reply};
+use model::design::DesignFilter;
 use model::review::Verdict;
 use model::role::Role;
 use model::search::HitKind;
@@ -17,7 +18,7 @@ use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World, read};
 use time::Duration;
 
-use super::{accept, draft, first, library, numbers, reject, request, search};
+use super::{accept, browse, draft, first, library, numbers, reject, request, search};
 use crate::library::search::matching_numbers;
 
 async fn count_postings(world: &World) -> i64 {
@@ -205,13 +206,11 @@ async fn a_moved_design_is_found_in_its_new_team_and_among_the_archived_of_the_o
     world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
 
     for (typed, place) in [("simplicity", "1"), ("entries", "1#found=entries")] {
-        let there = world.service.call(&world.eve, SearchDesigns { team: "elsewhere".into(), ..request(typed) }).await.unwrap();
+        let there = world.service.call(&world.eve, SearchTeams { teams: vec!["elsewhere".into()], ..request(typed) }).await.unwrap();
         assert_eq!((there.total, there.items[0].decision.as_deref()), (1, Some("For simplicity.")));
         assert_eq!(there.items[0].link.split('&').next(), Some(&*format!("/teams/elsewhere/designs/{place}")));
         assert_eq!(search(&world, typed).await.total, 0);
-        let mut archived = request(typed);
-        archived.filter.archived = true;
-        assert_eq!(world.service.call(&world.vi, archived).await.unwrap().total, 1);
+        assert_eq!(browse(&world, typed, DesignFilter { archived: true, ..DesignFilter::default() }).await.total, 1);
     }
 }
 

@@ -3,8 +3,8 @@
 use api::designs::QueryDesigns;
 use api::proposals::CloseProposal;
 use api::readers::SetRestricted;
-use api::search::SearchTeams;
 use api::threads::Reply;
+use model::design::DesignFilter;
 use model::ids::ProposalId;
 use model::proposal::ClosedAs;
 use model::thread::Kind;
@@ -14,7 +14,7 @@ use sqlx::PgPool;
 use testkit::world::{SLUG, World, read};
 
 use super::related::{REFUNDS, decide, related};
-use super::{draft, request, search};
+use super::{browse, draft, request, search};
 
 /// It has common words and its own, a phrase, a word that others have corrected, and one that is a correction.
 const SECRET: &str = "The kestrel merchant refunds a payment, refunds a ticket and refunds a second person. Dashbaord. Refurbish the logs.";
@@ -25,10 +25,10 @@ const QUERIES: [&str; 11] =
 async fn answers(world: &World, proposal: ProposalId) -> Vec<String> {
     let mut answers = vec![json!(related(world, proposal).await).to_string()];
     for typed in QUERIES {
-        let palette = SearchTeams { teams: vec![SLUG.into()], query: typed.into(), exact: false };
+        let page = browse(world, typed, DesignFilter::default()).await;
         let rest = read::<QueryDesigns>(json!({ "team": SLUG, "query": typed })).unwrap();
-        let (palette, rest) = (world.service.call(&world.vi, palette).await.unwrap(), world.service.call(&world.vi, rest).await.unwrap());
-        answers.push(json!([search(world, typed).await, palette, rest]).to_string());
+        let rest = world.service.call(&world.vi, rest).await.unwrap();
+        answers.push(json!([search(world, typed).await, page, rest]).to_string());
     }
     answers
 }

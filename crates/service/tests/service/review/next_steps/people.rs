@@ -1,10 +1,9 @@
 //! People come before the gate, and those who took part hear how it ended.
 
-use api::designs::{GetDecision, ListDesigns};
+use api::designs::{GetDecision, ListActiveDesigns};
 use api::proposals::{AddReviewers, CloseProposal, MergeProposal};
 use api::reviews::DismissReview;
 use api::teams::SetPolicy;
-use model::design::DesignFilter;
 use model::home::Section;
 use model::next_step::{MainAction, STUCK_AFTER, Step};
 use model::policy::Policy;
@@ -84,7 +83,7 @@ async fn a_list_says_ready_as_soon_as_the_time_for_comments_ends(db: PgPool) {
     let service = service(&world.db, Clock::from_fn(move || *read.lock().unwrap()));
     for (at, status) in [(end - Duration::SECOND, Status::InReview), (end + Duration::SECOND, Status::Ready)] {
         *now.lock().unwrap() = at;
-        let listed = service.call(&world.vi, ListDesigns { team: SLUG.into(), filter: DesignFilter::default() }).await.unwrap();
-        assert_eq!(listed.items[0].current.as_ref().unwrap().status, status);
+        let listed = service.call(&world.vi, ListActiveDesigns { team: SLUG.into() }).await.unwrap();
+        assert_eq!(listed[0].current.as_ref().unwrap().status, status);
     }
 }

@@ -1,10 +1,11 @@
 //! A summary can be corrected, and the record keeps the earlier words.
 
-use api::designs::{GetDecision, ListDesigns};
+use api::designs::GetDecision;
 use api::proposals::MergeProposal;
 use api::standing::CorrectSummary;
 use model::design::DesignFilter;
 use sqlx::PgPool;
+use testkit::lists::list_designs;
 use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 use super::ending::accept;
@@ -33,7 +34,7 @@ async fn a_correction_names_its_writer_and_changes_no_hash(db: PgPool) {
     assert_eq!(audit_error(&world).await, None);
     for (search, count) in [("retry", 1), ("rerty", 0)] {
         let filter = DesignFilter { search: search.into(), ..DesignFilter::default() };
-        assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap().items.len(), count, "{search}");
+        assert_eq!(list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap().items.len(), count, "{search}");
     }
 }
 

@@ -2,7 +2,6 @@
 
 use api::designs::{BrowseDesigns, ChangeDesignState, CreateProposal, FindDesigns};
 use api::proposals::{GetProposal, MergeProposal};
-use api::search::SearchDesigns;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
 use model::listing::{ListQuery, StatusFilter};
@@ -10,6 +9,7 @@ use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World};
 
 use super::{merge, standing};
+use crate::library::ranking::row_numbers;
 
 pub(super) async fn set_state(world: &World, number: i32, state: DesignState, successor: Option<i32>, reason: &str) {
     world.service.call(&world.di, ChangeDesignState { team: SLUG.into(), number, state, successor, reason: reason.into() }).await.unwrap();
@@ -87,8 +87,8 @@ async fn a_search_leads_with_the_newest_successor_unless_it_names_a_design_or_a_
     set_state(&world, 2, DesignState::Superseded, Some(3), "Events were still lost.").await;
     let found = async |search: &str, state| {
         let filter = DesignFilter { search: search.into(), state, ..DesignFilter::default() };
-        let results = world.service.call(&world.vi, SearchDesigns { team: SLUG.into(), filter, exact: true }).await.unwrap();
-        results.items.iter().map(|result| result.design.number).collect::<Vec<_>>()
+        let query = ListQuery { filter, exact: true, ..ListQuery::default() };
+        row_numbers(&world.service.call(&world.vi, BrowseDesigns { team: SLUG.into(), query }).await.unwrap())
     };
     assert_eq!(found("do we retry a webhook", None).await, [3, 2, 1, 4]);
     assert_eq!(found("\"never retry\"", None).await, [3, 2, 1]);
