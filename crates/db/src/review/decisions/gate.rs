@@ -7,8 +7,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct StoredRequirement {
     name: RequirementName,
-    /// The only outcome in older rows. It is still written so that older server versions can read new rows.
-    met: bool,
+    /// The outcome in the rows that have no `state`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    met: Option<bool>,
     state: Option<RequirementStatus>,
     why: String,
     who: String,
@@ -18,14 +19,14 @@ pub(super) struct StoredRequirement {
 impl StoredRequirement {
     pub fn new(requirement: &Requirement) -> Self {
         let Requirement { name, state, why, who, overridden, .. } = requirement.clone();
-        Self { name, met: requirement.passes(), state: Some(state), why, who, overridden }
+        Self { name, met: None, state: Some(state), why, who, overridden }
     }
 
     pub fn into_requirement(self) -> Requirement {
         let Self { name, met, state, why, who, overridden } = self;
         Requirement {
             name,
-            state: state.unwrap_or(if met { RequirementStatus::Met } else { RequirementStatus::Unmet }),
+            state: state.unwrap_or(if met == Some(true) { RequirementStatus::Met } else { RequirementStatus::Unmet }),
             why,
             who,
             overridden,
