@@ -9,7 +9,7 @@ mod wire;
 
 pub use choice::{CarriedChange, ChangeChoice, ChangeName, OfferedChange, Positions};
 pub use drafts::describe_drafts;
-pub use place::{Blocks, OtherChanges, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
+pub use place::{Blocks, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;

@@ -9,7 +9,7 @@ use model::rail::{ThreadFilter, find_place};
 use model::revision::ComparisonSide;
 use model::sentence::say_stored_date;
 use model::suggestion::SuggestionState;
-use model::thread::{Anchor, CarriedChange, OtherChanges, Outcome, PointDiff, PointState, Round, Thread};
+use model::thread::{Anchor, CarriedChange, Outcome, PointDiff, PointState, Round, Thread};
 
 use crate::components::threads::margin::MarginState;
 
@@ -142,7 +142,7 @@ impl<'a> CardSource<'a> {
 
     /// Says who resolved a thread or has to answer. Whoever checks a point is told if it has no answer, and if the whole text is the same.
     fn status_of(&self, thread: &Thread, point: PointState, checked: Option<&PointDiff>) -> Option<(&'static str, String)> {
-        let is_unchanged = checked.is_some_and(|diff| diff.others == OtherChanges::Nothing);
+        let is_unchanged = checked.is_some_and(|diff| diff.is_same_text);
         let shows_nothing = checked.is_some_and(|diff| !diff.changed && diff.carried.is_empty());
         let done = thread.comments.iter().rfind(|comment| !comment.draft && comment.outcome.is_some());
         let done = done.filter(|answer| shows_nothing && answer.outcome == Some(Outcome::Done));

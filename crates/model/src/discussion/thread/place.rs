@@ -38,28 +38,12 @@ pub struct PointDiff {
     /// Sanitised, with `<del>`, `<ins>` and the passage in `<mark>`.
     pub html: String,
     pub changed: bool,
-    #[serde(default)]
-    pub others: OtherChanges,
+    /// Whether the whole text and its pictures are unchanged.
+    pub is_same_text: bool,
     /// The revision that the shown text is compared with, and the blocks whose changes the card shows whole.
-    #[serde(default)]
     pub shown: Option<(i32, Blocks)>,
     /// The changes outside the passage that an author chose for their Done.
-    #[serde(default)]
     pub carried: Vec<CarriedChange>,
-}
-
-/// What changed apart from a point's passage.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum OtherChanges {
-    #[default]
-    Unsaid,
-    /// Only an earlier release sends this, and pages ignore it.
-    Nearby(String, Vec<String>),
-    /// Only an earlier release sends this too.
-    Elsewhere(Vec<(String, u32)>),
-    /// The whole text and its pictures are unchanged.
-    Nothing,
 }
 
 /// Some blocks of the two texts of a comparison, as UTF-16 ranges.

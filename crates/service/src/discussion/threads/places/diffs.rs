@@ -12,7 +12,7 @@ use model::anchor::{IndexedText, Passage, WHOLE_DIAGRAM, utf16_len};
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::{OtherChanges, PointDiff};
+use model::thread::PointDiff;
 use render::{Diagrams, Excerpt, RangePair, Targets};
 
 use super::Ranges;
@@ -71,8 +71,7 @@ impl Service {
                 && self.load_shown_side(proposal, ComparisonSide::Revision(revision)).await?.pictures
                     == self.load_shown_side(proposal, to).await?.pictures;
             for (index, diff) in diff_with_revision(&mut texts, revision, (&shown, &places), group).await? {
-                let others = if is_same && !diff.changed { OtherChanges::Nothing } else { OtherChanges::Unsaid };
-                diffs[index] = Some(PointDiff { others, ..diff });
+                diffs[index] = Some(PointDiff { is_same_text: is_same && !diff.changed, ..diff });
             }
         }
         let length = shown.text.markdown.len() + rows.iter().map(|row| row.passage.quote.len()).sum::<usize>();
@@ -88,7 +87,7 @@ impl Service {
 /// `revision` is the one that the excerpt compares the shown text with, unless it compares a stored quote.
 fn to_diff(thread: ThreadId, Excerpt { html, changed, shown }: Excerpt, revision: Option<i32>) -> PointDiff {
     let shown = revision.map(|revision| (revision, shown));
-    PointDiff { thread, html, changed, others: OtherChanges::Unsaid, shown, carried: Vec::new() }
+    PointDiff { thread, html, changed, is_same_text: false, shown, carried: Vec::new() }
 }
 
 /// Compares a revision with the shown text for some threads, each with whether its starter said "Not yet" to that revision. Any other

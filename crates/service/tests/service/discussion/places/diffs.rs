@@ -3,7 +3,7 @@
 use api::threads::{AnswerPoint, DiffPoints, PlaceThreads, ResolveThread};
 use model::review::Verdict;
 use model::revision::ComparisonSide::{Live, Revision};
-use model::thread::{Kind, OtherChanges, Outcome};
+use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{World, invalid_field};
 
@@ -51,9 +51,9 @@ async fn a_card_shows_only_its_own_passage_since_its_reviewer_last_looked(db: Pg
         world.write(&world.ada, proposal, &text).await;
         world.service.call(&world.bo, DiffPoints { proposal, to: Live, threads: vec![thread] }).await.unwrap().remove(0)
     };
-    assert_eq!(after(text.into()).await.others, OtherChanges::Nothing);
+    assert!(after(text.into()).await.is_same_text);
     let near = after(text.replace("old", "new").replace("days.", "days. Then we stop.").replace("May", "June")).await;
-    assert_eq!((near.changed, near.others, near.carried, near.shown.unwrap().1.new), (false, OtherChanges::Unsaid, vec![], vec![]));
+    assert_eq!((near.changed, near.is_same_text, near.carried, near.shown.unwrap().1.new), (false, false, vec![], vec![]));
     let long = after(text.replace("seven", &"more words ".repeat(99))).await;
     assert_eq!(long.shown.unwrap().1.new, [], "a shortened block has not been seen");
 

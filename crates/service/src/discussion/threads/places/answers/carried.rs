@@ -6,7 +6,7 @@ use db::answer_changes::{AnswerRow, ChosenChange};
 use db::threads::ThreadRow;
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
-use model::thread::{Blocks, CarriedChange, OtherChanges, PointDiff};
+use model::thread::{Blocks, CarriedChange, PointDiff};
 
 use super::super::texts::ThreadTexts;
 use super::{ChangeList, stand_in};
@@ -42,8 +42,8 @@ impl Carried {
                 shown.add(&blocks);
             }
         } else {
-            let (html, others, shown) = (String::new(), OtherChanges::Unsaid, Some((revision, blocks)));
-            diffs.push(PointDiff { thread, html, changed: false, others, shown, carried: changes });
+            let shown = Some((revision, blocks));
+            diffs.push(PointDiff { thread, html: String::new(), changed: false, is_same_text: false, shown, carried: changes });
         }
     }
 }
