@@ -31,12 +31,7 @@ async fn leave(f: &Fixture, leaver: &Caller, way: &str) {
         "demoted" => service.call(&f.di, ChangeRole { team, account, role: Role::Editor }).await.unwrap(),
         "suspended" => service.suspend(account, true, Actor::default()).await.unwrap(),
         "erased" => service.erase(account, &Heirs::default(), Actor::default()).await.unwrap(),
-        // As in a process of the previous release, which does not note who adds a connection.
-        _ => {
-            for statement in ["update connections set added_by = null where added_by = $1", "delete from members where account = $1"] {
-                sqlx::query(statement).bind(account.0).execute(&f.db).await.unwrap();
-            }
-        }
+        _ => drop(sqlx::query("delete from members where account = $1").bind(account.0).execute(&f.db).await.unwrap()),
     }
 }
 

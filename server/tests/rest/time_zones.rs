@@ -20,8 +20,6 @@ async fn an_admin_sets_the_zone_in_which_the_gate_says_until_when(db: PgPool) {
 
     let rules = [("team", "payments"), ("policy[approvals]", "1"), ("policy[cover]", "whole"), ("policy[comment_days]", "3")];
     admin.person.rpc("teams/policy", &rules).await.assert_ok();
-    // An older page knows nothing of the days.
-    admin.person.rpc("teams/policy", &rules[..3]).await.assert_ok();
     let (_, proposal) = world.create_design("# Ledger\n\nIt adds up.\n").await;
     let revision = world.send(&proposal).await;
     world.review(&proposal, revision, "approve").await.assert_ok();

@@ -1,7 +1,5 @@
 //! Queries for the comments in threads.
 
-use std::borrow::Cow;
-
 use model::account::Person;
 use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::thread::Outcome;
@@ -10,10 +8,6 @@ use time::OffsetDateTime;
 
 use crate::Writer;
 use crate::decode::{parse_enum, person};
-
-/// A meeting's risk is stored as a parked point whose words begin like this, so that an older process can read it.
-/// The no-break space tells it from a parked point on which somebody typed the same word.
-const RISK: &str = "Risk:\u{a0}";
 
 pub struct NewComment<'a> {
     pub id: CommentId,
@@ -40,15 +34,14 @@ pub async fn insert(db: &mut Writer, new: NewComment<'_>) -> sqlx::Result<()> {
 
 /// Inserts a comment that holds an outcome. Its body may be empty.
 pub async fn insert_with_outcome(db: &mut Writer, new: NewComment<'_>, outcome: Outcome) -> sqlx::Result<()> {
-    let (stored, body) = (if outcome == Outcome::Risk { Outcome::Parked } else { outcome }, stored_body(Some(outcome), new.body));
     sqlx::query!(
         "insert into comments (id, thread, author, body, created_at, outcome) values ($1, $2, $3, $4, $5, $6)",
         new.id.0,
         new.thread.0,
         new.by.0,
-        &*body,
+        new.body,
         new.at,
-        stored.as_str(),
+        outcome.as_str(),
     )
     .execute(&mut **db)
     .await?;
@@ -76,26 +69,6 @@ impl CommentRow {
     }
 }
 
-/// Returns the body to store. An answer without words stores its label, which is what older releases and decisions show.
-pub fn stored_body(outcome: Option<Outcome>, body: &str) -> Cow<'_, str> {
-    match outcome {
-        Some(Outcome::Risk) => format!("{RISK}{body}").into(),
-        Some(outcome) if body.is_empty() => outcome.label().into(),
-        _ => body.into(),
-    }
-}
-
-/// Reverses [`stored_body`].
-pub(crate) fn decode_body(outcome: Option<&str>, body: String) -> sqlx::Result<(Option<Outcome>, String)> {
-    let outcome = outcome.map(parse_enum::<Outcome>).transpose()?;
-    if let Some(words) = body.strip_prefix(RISK).filter(|_| outcome == Some(Outcome::Parked)) {
-        return Ok((Some(Outcome::Risk), words.to_owned()));
-    }
-    // Older releases labelled a settled point "Agreed".
-    let is_label = outcome.is_some_and(|outcome| outcome.label() == body || outcome == Outcome::Agreed && body == "Agreed");
-    Ok((outcome, if is_label { String::new() } else { body }))
-}
-
 /// Lists the comments of these threads, oldest first. Their number is limited on insert.
 pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<CommentRow>> {
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
@@ -113,9 +86,9 @@ pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
     .fetch_all(db)
     .await?;
     let comments = rows.into_iter().map(|row| {
-        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
+        let outcome = row.outcome.as_deref().map(parse_enum).transpose()?;
         let (id, thread, by) = (CommentId(row.id), ThreadId(row.thread), person(row.by, row.by_name).via(row.via));
-        Ok(CommentRow { id, thread, draft: false, by, body, outcome, at: row.created_at, edited: row.edited_at })
+        Ok(CommentRow { id, thread, draft: false, by, body: row.body, outcome, at: row.created_at, edited: row.edited_at })
     });
     comments.collect()
 }
@@ -133,12 +106,9 @@ pub async fn find_bodies_at(db: impl PgExecutor<'_>, thread: ThreadId, by: Accou
 
 /// Returns the outcome of a comment or of a draft, whichever has this id.
 pub async fn find_outcome(db: impl PgExecutor<'_>, comment: CommentId) -> sqlx::Result<Option<Outcome>> {
-    let query = sqlx::query!(
-        "select outcome, body from comments where id = $1 union all select outcome, body from drafts where id = $1",
-        comment.0
-    );
-    let Some(row) = query.fetch_optional(db).await? else { return Ok(None) };
-    Ok(decode_body(row.outcome.as_deref(), row.body.unwrap_or_default())?.0)
+    let query =
+        sqlx::query_scalar!("select outcome from comments where id = $1 union all select outcome from drafts where id = $1", comment.0);
+    query.fetch_optional(db).await?.flatten().as_deref().map(parse_enum).transpose()
 }
 
 /// Returns a thread's participants and its number of comments.

@@ -107,7 +107,7 @@ pub async fn list(
     for row in rows {
         let (thread, by) = (ThreadId(row.thread), person(Some(account.0), Some(row.name)));
         if let Some(body) = row.body.filter(|_| !row.withdrawn) {
-            let (outcome, body) = comments::decode_body(row.outcome.as_deref(), body)?;
+            let outcome = row.outcome.as_deref().map(parse_enum).transpose()?;
             let (id, by, at) = (CommentId(row.id), by.clone(), row.created_at);
             comment_rows.push(comments::CommentRow { id, thread, draft: true, by, body, outcome, at, edited: None });
         }

@@ -36,6 +36,17 @@ pub struct ImportRow {
     pub obstacle: Option<String>,
 }
 
+/// Records when an import brought a new design, and whether the design's date is its file's.
+pub async fn mark_imported(db: &mut Writer, design: DesignId, origin: &Origin, at: OffsetDateTime) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "update designs set imported_at = $2, dated_at = case when $3 then created_at end where id = $1",
+        design.0,
+        at,
+        origin.date.is_some(),
+    );
+    query.execute(&mut **db).await.map(drop)
+}
+
 /// Lists the imported designs that an account can read, or the one with a number.
 pub async fn list(db: impl PgExecutor<'_>, (team, reader): (TeamId, AccountId), number: Option<i32>) -> sqlx::Result<Vec<ImportRow>> {
     sqlx::query_as!(

@@ -10,7 +10,6 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::comments::decode_body;
 use crate::decode::{parse_enum, person};
 
 /// Inbox entries of one account and one proposal, each with the time from which its news is untold.
@@ -105,9 +104,9 @@ pub async fn list_remarks(db: impl PgExecutor<'_>, untold: &Untold, reviewers: &
     let rows = sqlx::query_file!("src/notifications/quotes/remarks.sql", &untold.entries, &untold.since, reviewers).fetch_all(db).await?;
     rows.into_iter()
         .map(|row| {
-            let (outcome, words) = decode_body(row.outcome.as_deref(), row.body)?;
+            let outcome = row.outcome.as_deref().map(parse_enum).transpose()?;
             let (thread, by, kind) = (ThreadId(row.thread), person(row.account, row.name).via(row.via), parse_enum(&row.kind)?);
-            Ok(Remark { thread, by, kind, is_point: row.is_point, passage: row.quote, outcome, words, edits: row.edits })
+            Ok(Remark { thread, by, kind, is_point: row.is_point, passage: row.quote, outcome, words: row.body, edits: row.edits })
         })
         .collect()
 }

@@ -1,7 +1,7 @@
 //! The reminders of follow-ups and re-checks. They are found by their dates, so they follow every change of a date, a person or a time zone.
 
 use model::ids::{AccountId, DesignId, ProposalId, ThreadId};
-use model::inbox::InboxDetail;
+use model::inbox::{InboxDetail, InboxReason};
 use model::standing::RECHECK_NOTICE_DAYS;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -38,13 +38,14 @@ pub async fn list_due(db: impl PgExecutor<'_>, design: Option<DesignId>, now: Of
 
 /// Records a reminder as sent, and adds its inbox entry. The entry has no actor, so that it is also e-mailed to whoever chose the date.
 pub async fn send(db: &mut Writer, reminder: DueReminder, detail: &InboxDetail, at: OffsetDateTime) -> sqlx::Result<()> {
+    let reason = if reminder.thread.is_some() { InboxReason::FollowUp } else { InboxReason::Recheck };
     let query = sqlx::query!(
         "
         with sent as (
             insert into reminders (design, thread, account, due, has_passed) values ($1, $2, $3, $4, $5) on conflict do nothing returning design
         )
         insert into inbox (id, account, team, proposal, thread, reason, detail, at, untold_since)
-        select gen_random_uuid(), $3, designs.team, $6, $2, 'follow_up', $7, $8, case when tells($3, 'follow_up', null) then $8::timestamptz end
+        select gen_random_uuid(), $3, designs.team, $6, $2, $9, $7, $8, case when tells($3, $9, null) then $8::timestamptz end
         from sent join designs on designs.id = sent.design
         on conflict (account, reason, proposal, thread) where done_at is null
             do update set actor = null, detail = excluded.detail, at = excluded.at, untold_since = coalesce(inbox.untold_since, excluded.untold_since)
@@ -57,6 +58,7 @@ pub async fn send(db: &mut Writer, reminder: DueReminder, detail: &InboxDetail, 
         reminder.proposal.0,
         Json(detail) as _,
         at,
+        reason.as_str(),
     );
     query.execute(&mut **db).await.map(drop)
 }
@@ -68,7 +70,7 @@ pub async fn restart_for_recheck(db: &mut Writer, design: DesignId, at: OffsetDa
         with date as (select review_by from designs where id = $1),
         forgotten as (delete from reminders where design = $1 and thread is null and due is distinct from (select review_by from date))
         update inbox set done_at = $2
-        where proposal = main_proposal($1) and reason_of(inbox) = 'recheck' and done_at is null
+        where proposal = main_proposal($1) and reason = 'recheck' and done_at is null
             and (detail ->> 'due')::date is distinct from (select review_by from date)
         returning account
         ",

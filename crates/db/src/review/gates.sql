@@ -83,7 +83,7 @@ from unnest((select $1::uuid[]), (select $2::int[]), (select $3::int[]), (select
     as wanted (id, revision, base, with_approved, with_bases)
 cross join lateral (
     select proposals.design,
-        coalesce(teams.checklists, '{"own": [], "chosen": {}}') || jsonb_build_object('named', teams.own_checklists) as checklists
+        coalesce(teams.checklists, '{"own": [], "chosen": {}}') as checklists
     from proposals
     join designs on designs.id = proposals.design
     join teams on teams.id = designs.team

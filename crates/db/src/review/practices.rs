@@ -10,26 +10,13 @@ use crate::Writer;
 
 /// Returns a team's checklists.
 pub async fn find_by_team(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Checklists> {
-    let stored = sqlx::query_scalar!(
-        r#"
-        select coalesce(checklists, '{"own": [], "chosen": {}}') || jsonb_build_object('named', own_checklists)
-            as "checklists!: Json<Checklists>"
-        from teams where id = $1
-        "#,
-        team.0,
-    );
-    Ok(stored.fetch_one(db).await?.0)
+    let stored = sqlx::query_scalar!(r#"select checklists as "checklists: Json<Checklists>" from teams where id = $1"#, team.0);
+    Ok(stored.fetch_one(db).await?.map_or_default(|stored| stored.0))
 }
 
 /// Sets a team's checklists. The team must be locked.
 pub async fn update_for_team(db: &mut Writer, team: TeamId, checklists: &Checklists) -> sqlx::Result<()> {
-    sqlx::query!(
-        "update teams set checklists = $2::jsonb - 'named', own_checklists = coalesce($2::jsonb -> 'named', '[]') where id = $1",
-        team.0,
-        Json(checklists) as _,
-    )
-    .execute(&mut **db)
-    .await?;
+    sqlx::query!("update teams set checklists = $2 where id = $1", team.0, Json(checklists) as _).execute(&mut **db).await?;
     Ok(())
 }
 

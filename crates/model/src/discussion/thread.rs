@@ -5,7 +5,6 @@ mod drafts;
 mod place;
 mod point;
 mod turn;
-mod wire;
 
 pub use choice::{CarriedChange, ChangeChoice, ChangeName, OfferedChange, Positions};
 pub use drafts::describe_drafts;
@@ -235,8 +234,7 @@ pub struct Resolution {
 
 /// A comment in a thread.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(as = "wire::WireComment"))]
-#[serde(from = "wire::WireComment", into = "wire::WireComment")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Comment {
     pub id: CommentId,
@@ -249,8 +247,12 @@ pub struct Comment {
     pub html: String,
     /// The Markdown source, for editing.
     pub body: String,
+    #[serde(with = "time::serde::rfc3339")]
+    #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     /// When it was last edited.
+    #[serde(with = "time::serde::rfc3339::option")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub edited: Option<OffsetDateTime>,
     /// Whether the caller wrote it, and so may edit it.
     pub mine: bool,
@@ -259,6 +261,7 @@ pub struct Comment {
     /// In the order of [`super::reaction::Reaction::ALL`].
     pub reactions: Vec<ReactionSummary>,
     /// Whether the page shows it ahead of the server.
+    #[serde(skip)]
     pub is_provisional: bool,
 }
 

@@ -21,10 +21,10 @@ pub struct Policy {
     /// Whether an architecture error that is neither fixed nor accepted blocks the merge.
     #[serde(default)]
     pub architecture: bool,
-    /// The days for comments between the last approval and the merge; 0 or `None` for none. Saving `None` keeps the stored value.
+    /// The days for comments between the last approval and the merge; 0 or `None` for none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub comment_days: Option<u8>,
-    /// Whether an approval counts only from a browser, and not from a token. Saving `None` keeps the stored value.
+    /// Whether an approval counts only from a browser, and not from a token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub browser_approvals: Option<bool>,
     /// Whether a machine account's approval counts.
@@ -112,16 +112,6 @@ impl Policy {
 
     pub fn needs_browser(self) -> bool {
         self.browser_approvals == Some(true)
-    }
-
-    /// Takes what an older client left out from the policy that applied before.
-    #[must_use]
-    pub fn replacing(self, before: Self) -> Self {
-        Self {
-            comment_days: self.comment_days.or(before.comment_days),
-            browser_approvals: self.browser_approvals.or(before.browser_approvals),
-            ..self
-        }
     }
 
     /// Returns the policy that satisfies both: the stricter value of every setting.

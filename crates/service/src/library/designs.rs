@@ -138,7 +138,6 @@ impl Handle<SetDesignPolicy> for Service {
         let (mut change, _) = self.change_design(grant, design).await?;
         policy.map_or(Ok(()), validate_policy)?;
         let before = db::policies::find_by_design(&mut *change.tx, design).await?;
-        let policy = policy.map(|policy| policy.replacing(before.policy));
         if before.own.then_some(before.policy) == policy {
             return Ok(());
         }

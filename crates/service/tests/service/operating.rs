@@ -9,3 +9,4 @@ mod sample_team;
 mod skipped_numbers;
 mod upgrade;
 mod upgrade_access;
+mod upgrade_values;

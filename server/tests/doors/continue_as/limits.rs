@@ -40,7 +40,7 @@ async fn a_sample_person_gets_no_way_in_and_no_other_place(db: PgPool) {
     ] {
         assert!(result.is_err_and(|error| error.0.status() < 500), "{command}");
     }
-    // An older process does not know the marks.
+    // The database refuses these too, in case a use case forgets to.
     for write in [
         "update accounts set password_hash = 'x' where id = $1",
         "update accounts set kind = 'person' where id = $1",

@@ -213,16 +213,23 @@ export type ClosedAs = "rejected" | "deferred";
 /** A comment in a thread. */
 export type Comment = {
   id: CommentId;
+  /** Whether it is not sent yet. Only its writer sees it, unless it is shared. */
   draft: boolean;
+  /** Whether it is an author's unsent answer, which the other authors see and can send. */
   is_shared: boolean;
   by: Person;
+  /** Rendered and sanitised. */
   html: string;
+  /** The Markdown source, for editing. */
   body: string;
   at: string;
+  /** When it was last edited. */
   edited: string | null;
+  /** Whether the caller wrote it, and so may edit it. */
   mine: boolean;
+  /** What it says of the thread's point, if it answers or checks it. The body may then be empty. */
   outcome: Outcome | null;
-  is_risk: boolean;
+  /** In the order of [`super::reaction::Reaction::ALL`]. */
   reactions: Array<ReactionSummary>;
 };
 

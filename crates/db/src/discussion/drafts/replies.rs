@@ -5,18 +5,17 @@ use model::thread::Outcome;
 use sqlx::PgExecutor;
 
 use crate::Writer;
-use crate::comments::{NewComment, stored_body};
+use crate::comments::NewComment;
 
 /// Inserts a draft reply to a thread of this proposal.
 pub async fn insert_reply(db: &mut Writer, proposal: ProposalId, new: NewComment<'_>, outcome: Option<Outcome>) -> sqlx::Result<()> {
-    let body = stored_body(outcome, new.body);
     sqlx::query!(
         "insert into drafts (id, proposal, account, thread, body, outcome, created_at) values ($1, $2, $3, $4, $5, $6, $7)",
         new.id.0,
         proposal.0,
         new.by.0,
         new.thread.0,
-        &*body,
+        new.body,
         outcome.map(Outcome::as_str),
         new.at,
     )

@@ -4,8 +4,8 @@ use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use sqlx::PgExecutor;
 
 use crate::Writer;
-use crate::comments::{CommentRow, decode_body};
-use crate::decode::person;
+use crate::comments::CommentRow;
+use crate::decode::{parse_enum, person};
 
 pub async fn share(db: &mut Writer, answer: CommentId) -> sqlx::Result<()> {
     sqlx::query!("update drafts set is_shared = true where id = $1", answer.0).execute(&mut **db).await.map(drop)
@@ -26,8 +26,18 @@ pub async fn list_shared(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: 
         viewer.0,
     );
     let answers = query.fetch_all(db).await?.into_iter().map(|row| {
-        let ((outcome, body), by) = (decode_body(row.outcome.as_deref(), row.body)?, person(Some(row.by), Some(row.by_name)));
-        Ok(CommentRow { id: CommentId(row.id), thread: ThreadId(row.thread), draft: true, by, body, outcome, at: row.at, edited: None })
+        let outcome = row.outcome.as_deref().map(parse_enum).transpose()?;
+        let by = person(Some(row.by), Some(row.by_name));
+        Ok(CommentRow {
+            id: CommentId(row.id),
+            thread: ThreadId(row.thread),
+            draft: true,
+            by,
+            body: row.body,
+            outcome,
+            at: row.at,
+            edited: None,
+        })
     });
     answers.collect()
 }

@@ -51,8 +51,8 @@ pub async fn list_own_points(db: impl PgExecutor<'_>, proposal: ProposalId, acco
     let rows = sqlx::query!(
         r#"
         select id, due is not null or (
-            select outcome from comments where thread = threads.id and outcome is not null order by created_at desc, id desc limit 1
-        ) is not distinct from 'parked' as "is_left!"
+            select outcome in ('risk', 'parked') from comments where thread = threads.id and outcome is not null order by created_at desc, id desc limit 1
+        ) is true as "is_left!"
         from threads
         where proposal = $1 and created_by = $2 and resolved_at is null and kind <> 'praise'
             and not exists (select from suggestions where suggestions.thread = threads.id and suggestions.state = 'open')

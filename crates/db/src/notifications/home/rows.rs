@@ -107,13 +107,13 @@ pub async fn load_rows(
         cross join lateral (
             select (array_agg(
                     id order by detail @> '{"dismissed": true}' desc, reason = 'review_requested' desc, reason = 'conflict' desc,
-                        reason = 'verdict' desc, reason_of(inbox) = 'recheck' desc, at desc
+                        reason = 'verdict' desc, reason = 'recheck' desc, at desc
                 ))[1] as id,
                 max(at) as at, count(*) as count, count(*) filter (where reason not in ('verdict', 'reply')) as others
             from inbox
             where account = $2 and proposal = proposals.id and done_at is null and reason <> 'watched'
                 -- a follow-up's entry only announces it
-                and reason_of(inbox) <> 'follow_up' and (proposals.state <> 'closed' or detail ->> 'within' in ('closing', 'state'))
+                and reason <> 'follow_up' and (proposals.state <> 'closed' or detail ->> 'within' in ('closing', 'state'))
                 and not is_paused(reason, detail, proposals.state, designs.state)
         ) as turns
         left join (
@@ -122,7 +122,9 @@ pub async fn load_rows(
                     'thread', own.id,
                     'count', count(*) over (partition by own.proposal),
                     'words', left(coalesce(
-                        threads.follow_up, (select body from comments where thread = own.id order by created_at, id limit 1), threads.quote
+                        threads.follow_up,
+                        (select body from comments where thread = own.id and body <> '' order by created_at, id limit 1),
+                        threads.quote
                     ), 1000)
                 ) as what
             from open_follow_ups as own

@@ -1,4 +1,4 @@
-select inbox.id, inbox.proposal as proposal_id, reason_of(inbox) as "reason!", inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
+select inbox.id, inbox.proposal as proposal_id, inbox.reason as "reason!", inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
     actors.id as "actor?", actors.name as "actor_name?", left(coalesce(revisions.note, question.words), 2000) as "note?",
     question.is_asked as "is_asked?", question.is_settled as "is_settled?",
     proposals.number as proposal, designs.number as design, designs.restricted, teams.slug, teams.name as team,

@@ -30,7 +30,7 @@ pub async fn list_open_turns(db: impl PgExecutor<'_>, proposal: ProposalId) -> s
         join turns on turns.id = inbox.id
         join accounts on accounts.id = inbox.account
         left join accounts as actors on actors.id = inbox.actor
-        where inbox.proposal = $1 and inbox.done_at is null and inbox.reason not in ('review_requested', 'design_changed', 'follow_up')
+        where inbox.proposal = $1 and inbox.done_at is null and inbox.reason not in ('review_requested', 'design_changed', 'follow_up', 'recheck')
             and not inbox.detail ? 'look'
         order by accounts.name, accounts.id, inbox.at
         "#,

@@ -13,7 +13,9 @@ select threads.id as "thread!", threads.kind as "kind!", threads.quote as "quote
     accounts.id as "account?", accounts.name as "name?", said.via as "via?", said.outcome as "outcome?", said.body as "body!",
     array(
         select unnest(array[left(original, 1000), left(replacement, 1000)])
-        from (select original, replacement from suggested_edits where thread = threads.id and said.body = '' order by nth) as edits
+        from (
+            select original, replacement from suggested_edits where thread = threads.id and said.body = '' and said.outcome is null order by nth
+        ) as edits
     ) as "edits!"
 from own_threads as threads
 cross join lateral (

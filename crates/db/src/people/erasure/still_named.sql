@@ -81,7 +81,7 @@ with recursive ours (id, moved_to) as (
     union all
     select team, null, 'settings', concat_ws(E'\t', name, text) from templates where team = any($3)
     union all
-    select id, null, 'settings', jsonb_path_query(jsonb_build_array(checklists, own_checklists), 'strict $.** ? (@.type() == "string")') #>> '{}'
+    select id, null, 'settings', jsonb_path_query(checklists, 'strict $.** ? (@.type() == "string")') #>> '{}'
     from teams where id = any($3)
 ), patterns as (
     -- A name of one word, such as May, counts only as it is written. A line can break within a longer one.

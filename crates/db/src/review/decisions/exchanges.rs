@@ -6,8 +6,7 @@ use model::thread::Outcome;
 use sqlx::PgExecutor;
 use time::{Date, OffsetDateTime};
 
-use crate::comments::decode_body;
-use crate::decode::person;
+use crate::decode::{parse_enum, person};
 
 /// Returns the first comment and the last `replies` of each thread that had any at `at`, without later edits.
 pub async fn list_exchanges(
@@ -45,8 +44,8 @@ pub async fn list_exchanges(
     .await?;
     let mut exchanges: Vec<Exchange> = Vec::new();
     for row in rows {
-        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
-        let body = outcome.map_or_else(|| body.clone(), |outcome| outcome.with_body(&body));
+        let outcome: Option<Outcome> = row.outcome.as_deref().map(parse_enum).transpose()?;
+        let body = outcome.map_or_else(|| row.body.clone(), |outcome| outcome.with_body(&row.body));
         let (thread, comment) = (ThreadId(row.thread), CommentExcerpt { by: person(row.by, row.by_name).via(row.via), body });
         match exchanges.last_mut().filter(|exchange| exchange.thread == thread) {
             Some(exchange) => exchange.replies.push(comment),
@@ -61,7 +60,7 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
         r#"
-        select latest.thread as "thread!", latest.outcome as "outcome?", left(coalesce(earlier.body, latest.body), 1000) as "body!"
+        select latest.thread as "thread!", latest.outcome as "outcome!", left(coalesce(earlier.body, latest.body), 1000) as "body!"
         from (
             select distinct on (thread) id, thread, body, outcome, edited_at
             from comments
@@ -74,18 +73,14 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
             order by nth desc
             limit 1
         ) as earlier on true
-        where latest.outcome in ('agreed', 'parked')
+        where latest.outcome in ('agreed', 'risk', 'parked')
         "#,
         &ids,
         at,
     )
     .fetch_all(db)
     .await?;
-    let conclusions = rows.into_iter().map(|row| {
-        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
-        Ok((ThreadId(row.thread), outcome.map_or_default(|outcome| outcome.with_body(&body))))
-    });
-    conclusions.collect()
+    rows.into_iter().map(|row| Ok((ThreadId(row.thread), parse_enum::<Outcome>(&row.outcome)?.with_body(&row.body)))).collect()
 }
 
 /// A comment that answers, checks or concludes a point.
@@ -102,7 +97,8 @@ pub struct OutcomeRow {
 pub async fn list_outcomes(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<OutcomeRow>> {
     let rows = sqlx::query!(
         r#"
-        select comments.thread, comments.outcome, comments.body, (comments.created_at at time zone usable_zone(teams.time_zone))::date as "day!"
+        select comments.thread, comments.outcome as "outcome!", comments.body,
+            (comments.created_at at time zone usable_zone(teams.time_zone))::date as "day!"
         from threads
         join teams on teams.id = threads.team
         join comments on comments.thread = threads.id
@@ -113,10 +109,8 @@ pub async fn list_outcomes(db: impl PgExecutor<'_>, proposal: ProposalId) -> sql
     )
     .fetch_all(db)
     .await?;
-    let mut outcomes = Vec::new();
-    for row in rows {
-        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
-        outcomes.extend(outcome.map(|outcome| OutcomeRow { thread: ThreadId(row.thread), outcome, body, day: row.day }));
-    }
-    Ok(outcomes)
+    let outcomes = rows
+        .into_iter()
+        .map(|row| Ok(OutcomeRow { thread: ThreadId(row.thread), outcome: parse_enum(&row.outcome)?, body: row.body, day: row.day }));
+    outcomes.collect()
 }

@@ -1,11 +1,17 @@
 //! A copy of a merged proposal's resolved threads, stored with the decision because the threads can change afterwards.
 
+use std::collections::HashMap;
+
 use model::ids::DesignId;
+use model::thread::Outcome;
+use sqlx::types::Json;
 
 use crate::Writer;
 
 /// Copies the latest `limit` threads that were resolved before the merge into the decision, each with its last comment.
+/// That comment reads as in [`Outcome::with_body`].
 pub async fn save_resolved_threads(db: &mut Writer, design: DesignId, version: i32, limit: i64) -> sqlx::Result<()> {
+    let labels = HashMap::from(Outcome::ALL.map(|outcome| (outcome.as_str(), outcome.label())));
     sqlx::query!(
         "
         update decisions set settled = coalesce((
@@ -43,7 +49,7 @@ pub async fn save_resolved_threads(db: &mut Writer, design: DesignId, version: i
                 else threads.resolved_by
             end
             left join lateral (
-                select accounts.id, accounts.name, left(comments.body, 1000) as body
+                select accounts.id, accounts.name, concat_ws(': ', $4::jsonb ->> comments.outcome, nullif(left(comments.body, 1000), '')) as body
                 from comments
                 left join accounts on accounts.id = comments.author
                 where comments.thread = threads.id
@@ -56,6 +62,7 @@ pub async fn save_resolved_threads(db: &mut Writer, design: DesignId, version: i
         design.0,
         version,
         limit,
+        Json(labels) as _,
     )
     .execute(&mut **db)
     .await?;

@@ -29,14 +29,14 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    const ALL: [Self; 7] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::Risk, Self::FollowUp, Self::Parked];
+    pub const ALL: [Self; 7] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::Risk, Self::FollowUp, Self::Parked];
 
     /// Returns whether it is posted at once in a meeting, and is never a draft.
     pub fn is_from_meeting(self) -> bool {
         matches!(self, Self::Agreed | Self::Risk | Self::FollowUp | Self::Parked)
     }
 
-    /// Returns the value used in REST.
+    /// Returns the value used in the database and REST.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Done => "done",

@@ -3,7 +3,6 @@
 use api::threads::{EditComment, ListCommentVersions};
 use async_trait::async_trait;
 use db::comment_versions::CommentVersionRow;
-use db::comments::stored_body;
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::ThreadId;
@@ -30,7 +29,7 @@ impl Handle<EditComment> for Service {
             let body = self.prepare_answer(grant.team, outcome, &body).await?;
             let mut change = self.change_team(grant, TeamLock::Shared).await?;
             // A draft that was published just now is a comment by now.
-            if db::drafts::update_body(&mut change.tx, draft, caller.account, &stored_body(outcome, &body)).await? {
+            if db::drafts::update_body(&mut change.tx, draft, caller.account, &body).await? {
                 tell_viewers(&mut change, proposal, draft).await?;
                 return change.commit().await;
             }
@@ -42,8 +41,7 @@ impl Handle<EditComment> for Service {
         if caller.token.is_some() && !db::comments::is_by_token(&self.db, comment).await? {
             return Err(Error::forbidden("A token cannot edit a comment that was written in a browser. Reply instead."));
         }
-        let body = self.prepare_answer(grant.team, outcome, &body).await?;
-        let body = &*stored_body(outcome, &body);
+        let body = &self.prepare_answer(grant.team, outcome, &body).await?;
         let (mut change, context, _) = self.change_thread(grant, thread).await?;
         if db::comment_versions::count(&mut *change.tx, comment).await? >= MAX_VERSIONS {
             return Err(Error::conflict("too-many-edits", "This comment has reached the limit of 100 edits. Reply instead."));
@@ -58,7 +56,13 @@ impl Handle<EditComment> for Service {
 impl Handle<ListCommentVersions> for Service {
     async fn handle(&self, caller: &Caller, ListCommentVersions { comment }: ListCommentVersions) -> Result<Vec<CommentVersion>> {
         let grant = self.authorize_comment(caller, comment, Permission::Read).await?.0;
-        let rows = db::comment_versions::list(&self.db, comment).await?;
+        let mut rows = db::comment_versions::list(&self.db, comment).await?;
+        if let Some(outcome) = db::comments::find_outcome(&self.db, comment).await? {
+            // A version without words would show as nothing.
+            for row in rows.iter_mut().filter(|row| row.body.is_empty()) {
+                row.body = outcome.label().into();
+            }
+        }
         let length = rows.iter().map(|row| row.body.len()).sum();
         let targets = self.find_targets(grant.team, grant.design, references_in(rows.iter().map(|row| row.body.as_str()))).await?;
         run_cpu(length, move || render_versions(&rows, &targets)).await

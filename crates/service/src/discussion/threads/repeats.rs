@@ -58,10 +58,8 @@ pub(super) async fn find_same_reply(
     Ok(same.map(|comment| comment.id))
 }
 
-/// An answer whose words are only its outcome's label is read back without them.
 fn says(comment: &CommentRow, me: AccountId, body: &str) -> bool {
-    let stored = |body| db::comments::stored_body(comment.outcome, body);
-    is_own_token(me, &comment.by) && stored(&comment.body).lines().eq(stored(body).lines())
+    is_own_token(me, &comment.by) && comment.body.lines().eq(body.lines())
 }
 
 fn has_same_words(one: &str, other: &str) -> bool {

@@ -80,6 +80,7 @@ impl Handle<ImportFile> for Service {
                 json!({ "design": arrival.design, "number": number, "state": import.state, "from": Origin { authors: Vec::new(), ..arrival.origin.clone() } }),
             );
         }
+        db::imports::mark_imported(&mut change.tx, arrival.design, &arrival.origin, change.at).await?;
         change.queue(Job::Index { design: arrival.design });
         change.broadcast(Hint::Designs { team: grant.team });
         change.commit().await?;

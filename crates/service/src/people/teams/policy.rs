@@ -12,7 +12,7 @@ use crate::{Error, Handle, Result, Service};
 #[async_trait]
 impl Handle<SetPolicy> for Service {
     async fn handle(&self, caller: &Caller, SetPolicy { team: slug, policy }: SetPolicy) -> Result<()> {
-        self.update_policy(caller, &slug, |before| policy.replacing(before)).await
+        self.update_policy(caller, &slug, |_| policy).await
     }
 }
 

@@ -4,7 +4,7 @@ mod checking;
 mod meetings;
 
 use api::proposals::SendForReview;
-use api::threads::{AnswerPoint, DraftReply, EditComment, ListThreads, PublishDraft, Reply, ResolveThread};
+use api::threads::{AnswerPoint, DraftReply, EditComment, ListCommentVersions, ListThreads, PublishDraft, Reply, ResolveThread};
 use model::account::Caller;
 use model::error::{AppError, Result};
 use model::ids::{CommentId, ProposalId, ThreadId};
@@ -106,8 +106,8 @@ async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_wo
     assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the comment on “twice”"]);
     edit("See the table.").await;
     edit("").await;
-    let stored: String = sqlx::query_scalar("select body from comments where id = $1").bind(comment.0).fetch_one(&world.db).await.unwrap();
-    assert_eq!(stored, "Done", "decisions and the previous release show this");
+    let versions = world.service.call(&world.bo, ListCommentVersions { comment }).await.unwrap();
+    assert_eq!(versions.last().unwrap().html.trim(), "<p>Done</p>", "a version without words shows its outcome");
 }
 
 #[testkit::test]

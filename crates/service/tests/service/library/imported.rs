@@ -74,7 +74,7 @@ async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgP
     let found = world.service.call(&world.vi, search).await.unwrap();
     assert_eq!(found.items.iter().map(|result| result.detail_html.as_str()).collect::<Vec<_>>(), [SENTENCE; 5]);
 
-    sqlx::query("update search_texts set first_sentence = null").execute(&world.db).await.unwrap();
+    sqlx::query("update search_texts set first_sentence = null, is_current = false").execute(&world.db).await.unwrap();
     index(&world).await;
     assert_eq!(facts(&world, 5).await.summary, SENTENCE, "what an earlier release indexed is indexed again");
 }

@@ -145,7 +145,10 @@ async fn a_label_applies_its_policy_and_owners_and_only_an_admin_can_remove_it(d
     };
     label(&world.ada, "#Billing, pci").await.unwrap();
     let two = Policy { approvals: 2, ..Policy::default() };
-    world.service.call(&world.di, SetLabelPolicy { team: SLUG.into(), label: "pci".into(), policy: Some(two) }).await.unwrap();
+    // The second form has its switch for browsers off, and so omits that field.
+    for policy in [Policy { browser_approvals: Some(true), ..two }, two] {
+        world.service.call(&world.di, SetLabelPolicy { team: SLUG.into(), label: "pci".into(), policy: Some(policy) }).await.unwrap();
+    }
     world.service.call(&world.di, AddLabelOwner { team: SLUG.into(), label: "pci".into(), who: "cy@example.org".into() }).await.unwrap();
     assert_eq!(
         invalid_field(

@@ -1,4 +1,4 @@
-//! The minimum time for comments: the gate, the notice to the authors, and older clients.
+//! The minimum time for comments: the gate, and the notice to the authors.
 
 use api::designs::{GetDesign, SetDesignPolicy};
 use api::proposals::MergeProposal;
@@ -75,20 +75,17 @@ async fn the_rule_applies_to_approved_proposals_and_an_admin_can_override_it(db:
 }
 
 #[testkit::test]
-async fn rules_that_do_not_name_the_days_keep_them(db: PgPool) {
+async fn a_design_keeps_its_own_days_when_the_team_ends_the_rule(db: PgPool) {
     let world = World::new(db).await;
     let days = async || world.service.call(&world.vi, GetTeam { team: SLUG.into() }).await.unwrap().policy.comment_time();
     assert_eq!(invalid_field(set_days(&world, Some(61)).await), "comment_days");
     set_days(&world, Some(5)).await.unwrap();
-    set_days(&world, None).await.unwrap();
-    assert_eq!(days().await, Some(5));
-    // This is how a process of the previous release writes.
-    sqlx::query(r#"update teams set policy = '{"approvals": 2, "cover": "whole"}'"#).execute(&world.db).await.unwrap();
     assert_eq!(days().await, Some(5));
 
     let (number, _) = world.create_design().await;
-    world.service.call(&world.di, SetDesignPolicy { team: SLUG.into(), number, policy: Some(Policy::default()) }).await.unwrap();
+    let policy = Some(Policy { comment_days: Some(3), ..Policy::default() });
+    world.service.call(&world.di, SetDesignPolicy { team: SLUG.into(), number, policy }).await.unwrap();
     set_days(&world, Some(0)).await.unwrap();
     let design = world.service.call(&world.vi, GetDesign { team: SLUG.into(), number }).await.unwrap();
-    assert_eq!((days().await, design.policy.policy.comment_time()), (None, Some(5)));
+    assert_eq!((days().await, design.policy.policy.comment_time()), (None, Some(3)));
 }

@@ -14,7 +14,7 @@ use model::ids::{ProposalId, RiskId, ThreadId};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::role::Role;
-use model::thread::{Comment, Kind, Outcome};
+use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
 use testkit::locks::run_without_deadlock;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
@@ -174,7 +174,7 @@ async fn a_move_keeps_the_newest_amendments_when_not_all_fit(db: PgPool) {
 }
 
 #[testkit::test]
-async fn a_risk_is_parked_for_an_older_page_and_a_parked_point_is_no_risk(db: PgPool) {
+async fn a_parked_point_that_begins_like_a_risk_is_no_risk(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     for (outcome, body) in [(Outcome::Risk, "Old apps"), (Outcome::Parked, "Risk: old apps")] {
@@ -183,9 +183,7 @@ async fn a_risk_is_parked_for_an_older_page_and_a_parked_point_is_no_risk(db: Pg
         let threads = world.service.call(&world.cy, ListThreads { proposal }).await.unwrap();
         let said = threads.iter().find(|one| one.id == thread).unwrap().meeting_outcome().unwrap();
         assert_eq!((said.outcome, said.body.as_str()), (Some(outcome), body));
-        let sent = serde_json::to_value(said).unwrap();
-        assert_eq!(sent["outcome"], "parked");
-        assert_eq!(&serde_json::from_value::<Comment>(sent).unwrap(), said);
+        assert_eq!(serde_json::to_value(said).unwrap()["outcome"], outcome.as_str());
     }
 }
 
@@ -239,6 +237,8 @@ async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db:
     let Decisions { risks, follow_ups, .. } = standing(&world, &world.vi).await;
     assert_eq!(risks.iter().map(|risk| (risk.words.as_str(), risk.retired.is_some())).collect::<Vec<_>>(), [("Old apps pay twice", false)]);
     assert_eq!(follow_ups.iter().map(|one| (one.thread, one.done)).collect::<Vec<_>>(), [(declined, false)]);
+    let record = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
+    assert_eq!(record.settled.iter().find(|one| one.thread == done).unwrap().last.body, "Done: Too costly.");
     assert_eq!(audit_error(&world).await, None);
 }
 

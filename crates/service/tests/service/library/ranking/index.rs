@@ -229,7 +229,7 @@ async fn what_an_older_process_indexed_gets_its_sections(db: PgPool) {
     let world = World::new(db).await;
     draft(&world, "Birds", "A kestrel.").await;
     world.service.rank_due_designs().await.unwrap();
-    sqlx::raw_sql("delete from search_sections; update search_texts set texts = texts").execute(&world.db).await.unwrap();
+    sqlx::raw_sql("delete from search_sections; update search_texts set is_current = false").execute(&world.db).await.unwrap();
     assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(1), Ok(0)));
     assert_eq!(matching_numbers(&world, "kestrel").await, [1]);
 }

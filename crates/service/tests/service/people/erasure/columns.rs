@@ -77,7 +77,7 @@ const LISTED: &str = "
     sources: path
     summaries: corrected_words words
     suggested_edits: replacement
-    teams: checklists name own_checklists
+    teams: checklists name
     templates: name text
     threads: follow_up quote
 ";
