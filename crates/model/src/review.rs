@@ -130,7 +130,6 @@ pub struct Reviewer {
     /// Why they are a reviewer: "Asked by Ada; in @security".
     pub why: String,
     /// What sets them apart from someone who was simply asked, in a word or two: "for @security". Often empty.
-    #[serde(default)]
     pub note: String,
     /// Whether the next revision will request their review.
     pub asked: bool,
@@ -143,10 +142,8 @@ pub struct Reviewer {
     /// Their current verdict and its revision.
     pub verdict: Option<(Verdict, i32)>,
     /// The heading paths of the sections that they were asked to read. Empty for everything.
-    #[serde(default)]
     pub sections: Vec<Vec<String>>,
     /// Whether they have written in the newest revision, so that their approval cannot count.
-    #[serde(default)]
     pub wrote: bool,
 }
 
@@ -183,25 +180,18 @@ pub struct ReviewBoard {
     /// Only for admins, and only while the gate waits for them to name authors.
     pub returned: Option<ReturnedText>,
     /// Each unmet requirement in a few words for the caller, such as "Your approval". A draft needs only to be sent.
-    #[serde(default)]
     pub needs: Vec<(super::gate::RequirementName, String)>,
     /// The same things, each with a line that says why.
-    #[serde(default)]
     pub things_left: Vec<super::gate::Need>,
     /// What the newest revision was sent with; `None` before the first.
-    #[serde(default)]
     pub request: Option<RequestNote>,
     /// When the reviews are due, while someone is awaited.
-    #[serde(default)]
     pub due: Option<Day>,
     /// The due date that the next revision keeps unless its sender chooses another.
-    #[serde(default)]
     pub standing_due: Option<Day>,
     /// The next five working days in the team's time zone, as choices for a due date.
-    #[serde(default)]
     pub next_days: Vec<Day>,
     /// Who will be asked to review on joining the team.
-    #[serde(default)]
     pub invited: Vec<crate::sharing::Invitee>,
 }
 
@@ -250,6 +240,5 @@ pub struct ReturnedText {
     /// The e-mail addresses of the people whose browsers sent it.
     pub senders: Vec<String>,
     /// Whether all of it came from files, whose authors may all be outside the team.
-    #[serde(default)]
     pub is_from_files: bool,
 }

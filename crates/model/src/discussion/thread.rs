@@ -138,7 +138,6 @@ pub struct Thread {
     pub answered: Option<Person>,
     pub assignee: Option<Person>,
     /// The date of a follow-up, such as `2027-01-31`.
-    #[serde(default)]
     pub due: Option<String>,
     /// Whether it is the caller's turn.
     pub yours: bool,
@@ -147,13 +146,10 @@ pub struct Thread {
     /// Oldest first. Empty only for a suggestion without comments.
     pub comments: Vec<Comment>,
     /// Set if its starter has finished a review since.
-    #[serde(default)]
     pub in_review: Option<ReviewPart>,
     /// The name of the box, arrow, message or diagram that the quote is the source of.
-    #[serde(default)]
     pub part: Option<String>,
     /// Counts the published threads of its proposal, and is the same for everybody. `None` until the thread is published.
-    #[serde(default)]
     pub number: Option<i32>,
 }
 
@@ -284,7 +280,7 @@ pub struct NewThread {
     pub kind: Kind,
     /// The first comment, as Markdown.
     pub body: String,
-    /// Whether to save it as a draft and publish it with the review. Pages from the previous release omit this field.
+    /// Whether to save it as a draft and publish it with the review.
     #[serde(default)]
     pub draft: bool,
 }

@@ -127,10 +127,9 @@ pub struct EntryThread {
     /// Oldest first.
     pub comments: Vec<Comment>,
     /// Whether the passage is not the thread's own, but one that its answer carried.
-    #[serde(default)]
     pub is_carried: bool,
     /// When a settled point was resolved.
-    #[serde(default, with = "time::serde::rfc3339::option")]
+    #[serde(with = "time::serde::rfc3339::option")]
     pub settled: Option<OffsetDateTime>,
 }
 

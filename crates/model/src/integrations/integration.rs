@@ -124,7 +124,6 @@ pub struct Connection {
     /// Who answers for it in place of the admin who added it.
     pub taken_over_by: Option<Person>,
     /// Whether the admin who answers for it has left, is suspended or is no longer an admin.
-    #[serde(default)]
     pub orphaned: bool,
     /// The part of its address that is no secret.
     pub label: String,
@@ -139,16 +138,14 @@ pub struct Connection {
     /// Why its last attempt failed, while none has succeeded since.
     pub problem: Option<String>,
     /// Whether an admin has given it an `Authorization` header.
-    #[serde(default)]
     pub has_authorization: bool,
     /// Whether none of the server's keys opens its secrets.
-    #[serde(default)]
     pub lacks_key: bool,
     /// For a code host, when its last event came.
-    #[serde(default, with = "time::serde::rfc3339::option")]
+    #[serde(with = "time::serde::rfc3339::option")]
     pub last_event_at: Option<OffsetDateTime>,
     /// When the last event about a pull request came.
-    #[serde(default, with = "time::serde::rfc3339::option")]
+    #[serde(with = "time::serde::rfc3339::option")]
     pub last_pull_request_at: Option<OffsetDateTime>,
 }
 

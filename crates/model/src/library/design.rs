@@ -67,7 +67,6 @@ pub struct CurrentProposal {
     pub title: String,
     pub status: crate::status::Status,
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
-    #[serde(default)]
     pub awaited: bool,
 }
 
@@ -83,10 +82,8 @@ pub struct DesignSummary {
     /// The number and state of the newest open proposal.
     pub proposal: Option<(i32, ProposalState)>,
     /// The newest open proposal or, while nothing is accepted, the last one that was closed.
-    #[serde(default)]
     pub current: Option<CurrentProposal>,
     /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
-    #[serde(default)]
     pub closed_as: Option<crate::proposal::ClosedAs>,
     /// The person who created it.
     pub owner: Person,
@@ -107,7 +104,6 @@ pub struct DesignSummary {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub imported: Option<super::origin::ImportFacts>,
     /// In search results, the places that have the words: its title or else its text, a decision, and a thread.
-    #[serde(default)]
     pub hits: Vec<SearchHit>,
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(skip))]
@@ -160,10 +156,8 @@ pub struct DesignPage {
     /// The person who created it, or took it over.
     pub owner: Person,
     /// The members who have asked to read it, if it is restricted and the caller can let them.
-    #[serde(default)]
     pub asking: Vec<Asker>,
     /// The proposal that stands for it, if the caller was asked to take a look and has not yet.
-    #[serde(default)]
     pub look: Option<crate::ids::ProposalId>,
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
@@ -176,14 +170,12 @@ pub struct DesignPage {
     /// Whether it was imported with a byte order mark or line endings other than LF, so that there are two ways to export it.
     pub imported: bool,
     /// Set if it came with an archive.
-    #[serde(default)]
     pub origin: Option<super::origin::Origin>,
     /// Sorted.
     pub labels: Vec<String>,
     /// Its checklist.
     pub kind: Option<DesignKind>,
     /// The team's checklists.
-    #[serde(default)]
     pub checklists: Vec<ChecklistSummary>,
     pub policy: EffectivePolicy,
     /// The owners of its sections.
@@ -193,7 +185,6 @@ pub struct DesignPage {
     /// The newest 50 proposals, newest first. `list_proposals` returns the rest.
     pub proposals: Vec<ProposalSummary>,
     /// Up to 50 that name it: the open ones, and then the newest.
-    #[serde(default)]
     pub pull_requests: Vec<crate::pull_request::PullRequest>,
 }
 
@@ -239,7 +230,6 @@ pub struct DesignCard {
     /// The number and state of the newest open proposal.
     pub proposal: Option<(i32, ProposalState)>,
     /// That proposal's id and status.
-    #[serde(default)]
     pub status: Option<(crate::ids::ProposalId, crate::status::Status)>,
     /// The person who created it.
     pub owner: Person,
@@ -250,7 +240,6 @@ pub struct DesignCard {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub moved_to: Option<super::lifecycle::ForeignDesign>,
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
-    #[serde(default)]
     pub awaited: bool,
     #[serde(default)]
     pub stage: Stage,

@@ -78,10 +78,8 @@ pub struct Lifecycle {
     /// The designs that it superseded, by number; at most 50.
     pub replaced: Vec<RelatedDesign>,
     /// The design that was made from it in another team.
-    #[serde(default)]
     pub moved_to: Option<ForeignDesign>,
     /// The design that it was made from, which has its earlier decisions.
-    #[serde(default)]
     pub moved_from: Option<ForeignDesign>,
 }
 
@@ -97,7 +95,6 @@ pub struct Clearance {
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
     /// Whether an import accepted that version, and no review.
-    #[serde(default)]
     pub imported: bool,
     /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
     pub closed_as: Option<crate::proposal::ClosedAs>,
@@ -106,7 +103,6 @@ pub struct Clearance {
     /// The text that the code depends on, if it names one.
     pub named: Option<NamedText>,
     /// Counts only if it was moved.
-    #[serde(default)]
     pub after_move: AfterMove,
 }
 

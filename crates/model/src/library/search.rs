@@ -116,7 +116,6 @@ pub struct SearchResult {
     /// Higher is better. Comparable only within one search.
     pub score: f64,
     /// The words that the design leads with, if it was amended.
-    #[serde(default)]
     pub today: Option<String>,
 }
 
@@ -145,14 +144,12 @@ pub struct EarlierDecision {
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// Whether it was imported without a date, so that `at` is only the time of the import.
-    #[serde(default)]
     pub is_undated: bool,
     /// An in-app link to the design.
     pub link: String,
     /// How alike the two texts are, from 0 to 1.
     pub score: f64,
     /// The words that the design leads with, if it was amended.
-    #[serde(default)]
     pub today: Option<String>,
     #[serde(default)]
     pub standing: Standing,

@@ -48,7 +48,6 @@ pub struct Participant {
     /// Their own place among the readers of a restricted design.
     pub reader: Option<ReaderId>,
     /// In the team.
-    #[serde(default)]
     pub role: Option<Role>,
 }
 
@@ -60,7 +59,6 @@ pub struct Invitee {
     /// Only admins and whoever asked are told.
     pub email: Option<String>,
     /// In the team.
-    #[serde(default)]
     pub role: Option<Role>,
 }
 
@@ -113,7 +111,6 @@ pub struct Contact {
 pub struct Contacts {
     pub found: Vec<Contact>,
     /// Whether only one was found, and the words are their whole name or address.
-    #[serde(default)]
     pub is_exact: bool,
     /// The e-mail address that was typed, if it is no member's.
     pub outsider: Option<String>,

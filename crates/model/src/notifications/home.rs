@@ -26,10 +26,8 @@ pub struct Home {
     /// For somebody without a team, the operators, who can give them one.
     pub ask: Vec<Person>,
     /// Those of the teams in which the user is an admin.
-    #[serde(default)]
     pub broken: Vec<BrokenConnection>,
     /// Those of the teams in which the user is an admin.
-    #[serde(default)]
     pub stranded: Vec<StrandedRequest>,
 }
 
@@ -54,14 +52,10 @@ pub struct BrokenConnection {
     pub team_name: String,
     pub kind: ConnectionKind,
     pub label: String,
-    #[serde(default)]
     pub name: Option<String>,
-    #[serde(default)]
     pub is_on: bool,
-    #[serde(default)]
     pub is_orphaned: bool,
     /// Whether it is off for want of the server's key. It then stands for all such connections of its team.
-    #[serde(default)]
     pub lacks_key: bool,
 }
 
@@ -119,7 +113,6 @@ pub struct HomeRow {
     /// A follow-up is ticked off on the design instead.
     pub turn: bool,
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
-    #[serde(default)]
     pub awaited: bool,
     /// What its badge says. A merged proposal has its design's stage.
     #[serde(default)]

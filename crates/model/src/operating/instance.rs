@@ -56,7 +56,6 @@ pub struct TeamSummary {
     pub name: String,
     pub open: bool,
     /// `active`, `archived` or `deleted`.
-    #[serde(default)]
     pub state: String,
     /// The names of its admins.
     pub admins: Vec<String>,
@@ -127,7 +126,6 @@ pub struct SignInStatus {
     pub providers: Vec<ProviderStatus>,
     pub passwords: PasswordPolicy,
     /// Whether a password must be followed by a passkey.
-    #[serde(default)]
     pub second_factor: bool,
     /// The people who have not signed in through a provider yet (at most 200).
     pub unlinked: Vec<String>,
@@ -178,23 +176,19 @@ pub struct InstanceStatus {
     pub schema: i64,
     pub database_bytes: i64,
     /// When the newest complete run of `quorum backup` began.
-    #[serde(default, with = "time::serde::rfc3339::option")]
+    #[serde(with = "time::serde::rfc3339::option")]
     pub backed_up_at: Option<OffsetDateTime>,
-    #[serde(default)]
     pub restore: Option<Restore>,
     /// The number of addresses in dispute.
-    #[serde(default)]
     pub disputes: i64,
     /// Where pictures are stored.
     pub picture_store: String,
-    #[serde(default)]
     pub lost_pictures: LostPictures,
     pub failing_jobs: i64,
     pub sends_mail: bool,
     /// The number of people with notifications that are not e-mailed yet.
     pub mail_queue: i64,
     pub mail_error: Option<Incident>,
-    #[serde(default)]
     pub outbox: Outbox,
     /// Whether the caller has a password but no passkey.
     pub lacks_passkey: bool,

@@ -74,10 +74,8 @@ pub struct Me {
     /// The number of proposals in which it is their turn or they have a follow-up, shown in the page title.
     pub waiting: u32,
     /// The designs in which they acted last.
-    #[serde(default)]
     pub recent: Vec<RecentDesign>,
     /// The sample team, if they loaded it.
-    #[serde(default)]
     pub sample: Option<super::sample::Sample>,
 }
 
@@ -103,15 +101,11 @@ pub struct Membership {
     /// Whether devices may store offline copies of the team's texts.
     pub device_copies: bool,
     /// The letters before the numbers of its designs, if they are not `D`.
-    #[serde(default)]
     pub prefix: Option<String>,
-    #[serde(default)]
     pub state: super::team_life::TeamState,
     /// Its earlier names in URLs, which lead to it.
-    #[serde(default)]
     pub former_slugs: Vec<String>,
     /// Whether the user is the team's only member, and nobody else can read it.
-    #[serde(default)]
     pub is_alone: bool,
 }
 
@@ -144,6 +138,5 @@ pub struct InvitationPreview {
     /// The invited e-mail address, used to prefill the form.
     pub email: Option<String>,
     /// The path of what the invited person is asked to read.
-    #[serde(default)]
     pub design: Option<String>,
 }

@@ -34,7 +34,6 @@ pub struct TeamRules {
     pub rules: Vec<Rule>,
     pub providers: Vec<ProviderLink>,
     pub groups: Vec<String>,
-    #[serde(default)]
     pub misses: Vec<RuleMiss>,
 }
 

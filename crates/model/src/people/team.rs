@@ -85,6 +85,5 @@ pub struct Invited {
     pub link: Option<NewLink>,
     /// Why it was left out, as a sentence.
     pub skipped: Option<String>,
-    #[serde(default)]
     pub invitation: Option<InvitationId>,
 }

@@ -30,7 +30,6 @@ pub struct DecisionSummary {
     pub version: i32,
     pub title: String,
     /// The merged proposal's title. `None` for the first merge.
-    #[serde(default)]
     pub amendment: Option<String>,
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
@@ -50,10 +49,8 @@ pub struct Decision {
     /// The proposal's reason for the change.
     pub why: String,
     /// What was decided and why, if the merge said so. It has its corrections.
-    #[serde(default)]
     pub summary: Option<String>,
     /// What was said to hold after this amendment.
-    #[serde(default)]
     pub current_summary: Option<Summary>,
     /// The number of the merged proposal.
     pub proposal: i32,
@@ -62,13 +59,10 @@ pub struct Decision {
     /// SHA-256 over title and text, hex.
     pub content_hash: String,
     /// The pictures that the text names by a path.
-    #[serde(default)]
     pub pictures: crate::picture::PictureMap,
     /// SHA-256 over their paths and URLs, hex; `None` if there are none.
-    #[serde(default)]
     pub pictures_hash: Option<String>,
     /// Set if an import accepted the text, and no review.
-    #[serde(default)]
     pub imported: Option<crate::origin::Origin>,
     /// The authors of the merged revision.
     pub authors: Vec<Person>,
@@ -87,10 +81,8 @@ pub struct Decision {
     #[serde(default)]
     pub standing: Standing,
     /// Those that have led to `summary` and `current_summary`, newest first.
-    #[serde(default)]
     pub corrections: Vec<Correction>,
     /// Whether the caller may correct those words.
-    #[serde(default)]
     pub can_correct: bool,
     /// The design's newest version.
     pub newest: i32,
@@ -104,19 +96,14 @@ pub struct Decision {
     /// Threads that were resolved before the merge.
     pub settled: Vec<ResolvedThread>,
     /// What became of the open points. Empty in decisions from before they were sorted.
-    #[serde(default)]
     pub outcomes: Vec<ThreadOutcome>,
     /// The risks that it accepted, those without a thread too, and whether they have been retired since.
-    #[serde(default)]
     pub accepted_risks: Vec<Risk>,
     /// The people of the follow-ups, with today's names, unless their account has been deleted.
-    #[serde(default)]
     pub assignees: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for, with today's names.
-    #[serde(default)]
     pub awaited: Vec<Person>,
     /// What had been said in the open and the resolved threads.
-    #[serde(default)]
     pub exchanges: Vec<Exchange>,
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]

@@ -161,7 +161,6 @@ pub struct DecisionChart {
     /// Oldest first.
     pub weeks: Vec<Week>,
     /// Of all these weeks together; see [`Week::median_minutes`].
-    #[serde(default)]
     pub median_minutes: Option<u32>,
 }
 

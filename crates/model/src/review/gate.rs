@@ -48,7 +48,7 @@ pub struct Requirement {
     /// An admin's override for this revision, even if it is no longer needed.
     pub overridden: Option<Override>,
     /// When it will be met, if only time is missing.
-    #[serde(default, with = "time::serde::rfc3339::option")]
+    #[serde(with = "time::serde::rfc3339::option")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
     pub until: Option<OffsetDateTime>,
 }

@@ -31,7 +31,6 @@ pub struct OutlineEntry {
     pub from: u32,
     pub words: u32,
     /// The words of its blocks that differ from the text that it was compared with.
-    #[serde(default)]
     pub changed_words: u32,
     /// Identifies this version of the section, as in [`crate::diff::ChangedSection`].
     pub wording: String,

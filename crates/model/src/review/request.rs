@@ -72,7 +72,6 @@ pub struct SendAdvice {
     /// The headings of the template's sections that are still empty, or still have its example.
     pub unused: Vec<String>,
     /// Each Mermaid diagram's heading, UTF-16 offset and source. Only a browser can tell whether Mermaid draws it.
-    #[serde(default)]
     pub diagrams: Vec<(String, u32, String)>,
 }
 

@@ -18,7 +18,6 @@ pub struct RevisionSummary {
     #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     /// The accepted version that it was based on.
-    #[serde(default)]
     pub base: i32,
 }
 

@@ -71,7 +71,6 @@ pub struct Share {
     /// Who shared it, and why it no longer works if it does not.
     pub status: String,
     /// Whether the guest has approved or requested changes.
-    #[serde(default)]
     pub is_answered: bool,
     /// The guest's words.
     pub answer: String,

@@ -55,7 +55,6 @@ pub struct SignInOptions {
     /// The slug of the provider that must confirm this browser's session again.
     pub renew: Option<String>,
     /// Whether this browser has given a correct password, and must add the account's first passkey.
-    #[serde(default)]
     pub needs_passkey: bool,
 }
 
@@ -91,7 +90,6 @@ pub struct AccountSecurity {
     pub email: String,
     pub confirmed: bool,
     /// Whether the operator has chosen the address, and its owner has not confirmed it with a code yet.
-    #[serde(default)]
     pub by_operator: bool,
     pub sends_mail: bool,
     /// Whether it has a password and may use it.
@@ -104,7 +102,6 @@ pub struct AccountSecurity {
     /// Whether its tokens wait for the next company sign-in.
     pub tokens_asleep: bool,
     /// The last code and the last notifications, if they have not been sent.
-    #[serde(default)]
     pub unsent_mail: Vec<crate::mailing::MailReport>,
 }
 

@@ -70,10 +70,8 @@ pub struct Conflict {
     /// What the accepted text has there.
     pub theirs: String,
     /// The path of a picture that both replaced. The two sides are then the addresses of their pictures.
-    #[serde(default)]
     pub picture: Option<String>,
     /// The conflicts that keeping mine or taking theirs resolves too, such as those of a footnote and of the sentences that cite it.
-    #[serde(default)]
     pub linked: Vec<ConflictId>,
     /// The passage, or its neighbour if the proposal has nothing there.
     pub anchor: Anchor,

@@ -127,7 +127,6 @@ pub struct ProposalSummary {
     pub why: String,
     pub state: ProposalState,
     pub status: Status,
-    #[serde(default)]
     pub closed_as: Option<ClosedAs>,
     /// The person who opened it.
     pub by: Person,
@@ -136,7 +135,6 @@ pub struct ProposalSummary {
     /// The newest revision's number, or 0 if it was never sent.
     pub revision: i32,
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
-    #[serde(default)]
     pub awaited: bool,
 }
 
@@ -160,10 +158,8 @@ pub struct ProposalPage {
     pub design_number: i32,
     pub design_title: String,
     /// Whether the design's title follows the text's first heading.
-    #[serde(default)]
     pub title_follows: bool,
     /// The design's state if it is withdrawn or superseded.
-    #[serde(default)]
     pub retired: Option<DesignState>,
     /// The design's pull requests, while this page is also the design's.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -179,14 +175,12 @@ pub struct ProposalPage {
     /// The person who put the text on hold, if any.
     pub held_by: Option<Person>,
     pub close_reason: Option<String>,
-    #[serde(default)]
     pub closed_as: Option<ClosedAs>,
     /// The version that it became, if merged.
     pub merged_version: Option<i32>,
     /// Whether the design is archived, which makes the proposal read-only.
     pub archived: bool,
     /// Whether the design came with a byte order mark or line endings other than LF, so that there are two ways to export it.
-    #[serde(default)]
     pub imported: bool,
     /// "Ada · 21 Aug 2025 · Imported", if the proposal came with an archive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -198,30 +192,23 @@ pub struct ProposalPage {
     /// Whether the caller has written in it, so that their approval does not count.
     pub wrote: bool,
     /// Whether the caller is the successor of the person who opened it.
-    #[serde(default)]
     pub took_over: bool,
     /// Whether the caller was asked to review it.
     pub asked: bool,
     /// Whether the caller was asked to take a look, and has not yet.
-    #[serde(default)]
     pub asked_to_look: bool,
     /// Whether the caller may merge and the newest revision meets the gate.
     pub mergeable: bool,
     /// Whether the newest revision meets the gate, leaving later edits aside.
-    #[serde(default)]
     pub ready: bool,
     /// Whether the live text or the title differs from the newest revision.
-    #[serde(default)]
     pub edited: bool,
     /// Whether a current review requests changes on the newest revision.
-    #[serde(default)]
     pub changes_requested: bool,
     /// The newest revision on which the caller submitted a review of any kind.
     /// Reviews from before the newest revision's accepted version are left out, so the next review starts from that version.
-    #[serde(default)]
     pub last_reviewed: Option<i32>,
     /// The caller's current approval or request for changes, and its revision.
-    #[serde(default)]
     pub verdict: Option<(Verdict, i32)>,
     /// Newest first.
     pub revisions: Vec<RevisionSummary>,
@@ -230,28 +217,20 @@ pub struct ProposalPage {
     /// The number of unresolved conflicts with the accepted text.
     pub conflicts: u32,
     /// The newest revision at the time the last conflict was resolved, or 0.
-    #[serde(default)]
     pub resolved_after: i32,
     /// `None` once it is merged, closed or archived.
-    #[serde(default)]
     pub next: Option<NextStep>,
     /// Set in a draft that began with edits of the caller's which a merge left out.
-    #[serde(default)]
     pub left_out: Option<LeftOut>,
     /// The number of the open proposal to which this one's merge moved the caller's edits, and the UTF-16 offset of their end there.
-    #[serde(default)]
     pub moved_edits: Option<(i32, u32)>,
     /// The number of the proposal to which this one's merge moved the later edits, which its editor still shows.
-    #[serde(default)]
     pub rest: Option<i32>,
     /// The asked reviewers whose verdict is still awaited.
-    #[serde(default)]
     pub awaited: Vec<Person>,
     /// Empty unless the proposal is open.
-    #[serde(default)]
     pub byline: crate::next_step::Byline,
     /// Who has asked the caller to take a look, until the caller has written or commented.
-    #[serde(default)]
     pub look_from: Option<Person>,
 }
 

@@ -29,13 +29,10 @@ pub struct Decisions {
     /// Newest first.
     pub amendments: Vec<Amendment>,
     /// The newest words for the whole decision. `None` if nobody has written any.
-    #[serde(default)]
     pub summary: Option<Summary>,
     /// Of all summaries, oldest first.
-    #[serde(default)]
     pub corrections: Vec<Correction>,
     /// The other members whose approvals counted in any merge, and who can still review the design.
-    #[serde(default)]
     pub approvers: Vec<Person>,
     /// Whether the caller may tick off follow-ups.
     pub can_tick: bool,
@@ -98,10 +95,8 @@ pub struct FirstDecision {
     /// Whose approvals counted.
     pub approvers: Vec<Person>,
     /// Who wrote the merged revision.
-    #[serde(default)]
     pub authors: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for.
-    #[serde(default)]
     pub awaited: Vec<Person>,
     /// Whether an import or a move accepted it, and no review.
     pub imported: bool,
@@ -124,13 +119,10 @@ pub struct Amendment {
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// Whose approvals counted. Only the newest amendment has them.
-    #[serde(default)]
     pub approvers: Vec<Person>,
     /// Who wrote the merged revision. Only the newest amendment has them.
-    #[serde(default)]
     pub authors: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for. Only the newest amendment has them.
-    #[serde(default)]
     pub awaited: Vec<Person>,
 }
 
@@ -149,7 +141,6 @@ pub struct Risk {
     /// The name of the person who raised or added it. Empty if it moved here with the design.
     pub by: String,
     /// The name of the person who merged. Empty if the risk moved here with the design.
-    #[serde(default)]
     pub accepted_by: String,
     /// The version whose merge accepted it.
     pub version: i32,

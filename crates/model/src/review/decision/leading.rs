@@ -34,7 +34,6 @@ pub struct Acceptance {
     /// Whether the caller may tick off follow-ups.
     pub can_tick: bool,
     /// Whether an import accepted it, and no review.
-    #[serde(default)]
     pub imported: bool,
 }
 
@@ -73,7 +72,6 @@ pub struct Refusal {
     pub reason: String,
     pub by: Person,
     /// Whether it arrived in this state with an archive.
-    #[serde(default)]
     pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,

@@ -68,16 +68,12 @@ pub struct MergeChoices {
     /// Who can take a follow-up, by name.
     pub people: Vec<Person>,
     /// The design's newest summary, which an amendment confirms or rewrites.
-    #[serde(default)]
     pub summary: Option<String>,
     /// The risks of earlier merges that still stand.
-    #[serde(default)]
     pub risks: Vec<Risk>,
     /// Whether the merge asks if the amendment is built too: an earlier version is built, or the amendment describes what was built.
-    #[serde(default)]
     pub asks_built: bool,
     /// Whether the amendment began with the answer that the design was built differently.
-    #[serde(default)]
     pub describes_built: bool,
 }
 
@@ -92,15 +88,11 @@ pub struct OpenPoint {
     /// What becomes of it unless the person who merges chooses otherwise. Any fate has a person and a date, in case they choose a follow-up.
     pub outcome: ThreadOutcome,
     /// Whether nobody has said yet what becomes of it, so that the page asks.
-    #[serde(default)]
     pub needs_choice: bool,
     /// The day of the meeting that concluded it, as `2027-01-31`.
-    #[serde(default)]
     pub meeting: Option<String>,
     /// Whether its latest answer is "Won't do".
-    #[serde(default)]
     pub wont_do: bool,
     /// The words of that meeting or that answer.
-    #[serde(default)]
     pub said: String,
 }
