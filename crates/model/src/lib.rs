@@ -26,7 +26,7 @@ pub use library::{
     references, search, sharing, source, standing, template,
 };
 pub use notifications::{home, inbox, mailing};
-pub use operating::{instance, job_retry, numbering, recovery};
+pub use operating::{instance, numbering, recovery, retry};
 pub use people::{account, erasure, group, hand_over, picker, role, rule, sample, team, team_life, theme, token};
 pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,

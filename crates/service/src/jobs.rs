@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use futures::future::{join_all, join4};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
-use model::job_retry::retry_delay;
+use model::retry;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use time::Duration;
@@ -65,7 +65,7 @@ pub(crate) enum Job {
 }
 
 impl Job {
-    /// One queue for each kind, so that a slow kind delays no other. Kinds that only a newer version knows are left to it.
+    /// One queue for each kind, so that a slow kind delays no other.
     const QUEUES: [&str; 9] = ["arrive", "conflicts", "ask", "remind", "index", "mail_guest", "comment_time", "gates", "orphans"];
 
     pub(super) fn queue(&self) -> &'static str {
@@ -147,7 +147,8 @@ impl Service {
                 Ok(()) => db::jobs::finish(&self.db, due.id, self.clock.now()).await?,
                 Err(error) => {
                     tracing::warn!(job = due.id, kind = queue, attempts = due.attempts, %error, "a job failed and will be tried again");
-                    db::jobs::postpone(&self.db, due.id, self.clock.now() + retry_delay(due.attempts), &error.to_string()).await?;
+                    let next = self.clock.now() + retry::JOB.pause_after(due.attempts);
+                    db::jobs::postpone(&self.db, due.id, next, &error.to_string()).await?;
                 }
             }
         }

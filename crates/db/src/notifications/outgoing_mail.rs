@@ -62,6 +62,8 @@ pub struct ClaimedMail {
     pub id: Uuid,
     pub recipient: String,
     pub letter: Value,
+    /// Includes the current attempt.
+    pub attempts: i32,
     pub created_at: OffsetDateTime,
     pub expires_at: OffsetDateTime,
 }
@@ -85,7 +87,7 @@ pub async fn claim(
             limit 1
             for update skip locked
         )
-        returning id, recipient, letter as "letter!", created_at, expires_at
+        returning id, recipient, letter as "letter!", attempts, created_at, expires_at
         "#,
         new,
         now,

@@ -3,8 +3,6 @@
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-pub mod timing;
-
 /// Which e-mails a user receives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -42,7 +42,7 @@ impl<By> Change<By> {
         if letter.replaces_earlier() {
             db::outgoing_mail::delete_by_topic(&mut *self.tx, &topic).await?;
         }
-        let (stored, due, expires) = (serde_json::to_value(letter)?, at + HEAD_START, at + letter.lifetime());
+        let (stored, due, expires) = (serde_json::to_value(letter)?, at + HEAD_START, at + letter.retry().lifetime);
         let mail = NewMail { id, topic: &topic, label: letter.label(), recipient: to, letter: &stored, at, due, expires };
         db::outgoing_mail::insert(&mut self.tx, mail).await?;
         Ok(id)

@@ -12,7 +12,6 @@ use model::role::Permission;
 use model::token::Scope;
 use serde_json::json;
 
-use super::deliveries::CHANNEL_GIVE_UP;
 use super::fields::{check_name, check_token};
 use super::orphans::take_over;
 use super::secrets::{CANNOT_DECRYPT, Opened};
@@ -167,7 +166,8 @@ pub(super) async fn catch_up(change: &mut Change, row: &ConnectionRow) -> Result
         Purpose::Channel => {
             let why = "It was over an hour old when the integration was switched on.";
             let waits_since = row.orphaned_at.filter(|_| row.is_broken);
-            db::deliveries::give_up_before(&mut change.tx, row.id, waits_since.unwrap_or(change.at) - CHANNEL_GIVE_UP, why).await?;
+            let before = waits_since.unwrap_or(change.at) - model::retry::CHANNEL_MESSAGE.lifetime;
+            db::deliveries::give_up_before(&mut change.tx, row.id, before, why).await?;
             if waits_since.is_some() {
                 db::deliveries::redate_waiting(&mut change.tx, row.id, change.at).await?;
             }

@@ -3,7 +3,7 @@
 use db::deliveries::DueDelivery;
 use model::ids::ConnectionId;
 use model::integration::{DeliveryState, Purpose};
-use model::mailing::timing::MAX_RETRY_DELAY;
+use model::retry;
 use time::{Duration, OffsetDateTime};
 use tokio::time::timeout;
 
@@ -15,13 +15,6 @@ use crate::{Result, Service};
 
 /// For all requests of an attempt together, so that it ends before its lease.
 const LONGEST_ATTEMPT: std::time::Duration = std::time::Duration::from_secs(50);
-
-/// The pauses of the schedule in Standard Webhooks 1.0.0, “Deliverability and reliability”, in seconds.
-const PAUSES: [i64; MAX_ATTEMPTS as usize - 1] = [5, 300, 1_800, 2 * 3_600, 5 * 3_600, 10 * 3_600, 14 * 3_600, 20 * 3_600, 24 * 3_600];
-pub(super) const MAX_ATTEMPTS: i32 = 10;
-
-/// A message that reaches its channel later than this is noise.
-pub(super) const CHANNEL_GIVE_UP: Duration = Duration::HOUR;
 
 impl Service {
     /// Attempts a leased connection's next delivery. Returns the pause that the other side has asked for.
@@ -44,10 +37,7 @@ impl Service {
             Outcome::Gone(why) => (DeliveryState::Waiting, why.as_str(), OffsetDateTime::UNIX_EPOCH, None),
             Outcome::Failed { why, .. } | Outcome::Denied(why) => {
                 let pause = outcome.pause();
-                // A person's new items wait for the same direct message, so its pauses stay as short as an e-mail's.
-                let longest = if row.kind.purpose() == Purpose::DirectMessages { MAX_RETRY_DELAY } else { Duration::MAX };
-                let next = retry_delay(due.attempts).map(|delay| now + delay.min(longest).max(pause.unwrap_or_default()));
-                let next = next.filter(|next| row.kind.purpose() != Purpose::Channel || *next - due.created_at <= CHANNEL_GIVE_UP);
+                let next = next_attempt(row.kind.purpose(), &due, now, pause);
                 (next.map_or(DeliveryState::Failed, |_| DeliveryState::Waiting), why.as_str(), next.unwrap_or(now), pause)
             }
         };
@@ -78,7 +68,15 @@ impl Service {
     }
 }
 
-/// Returns the pause after a delivery's n-th failure, or `None` after the last. The jitter keeps retries from arriving together.
-fn retry_delay(attempts: i32) -> Option<Duration> {
-    Some(Duration::seconds(*PAUSES.get(usize::try_from(attempts - 1).ok()?)?) * rand::random_range(0.9..1.1_f64))
+/// Returns when to try a failed delivery again, if at all. `asked` is the pause that the other side has asked for.
+fn next_attempt(purpose: Purpose, due: &DueDelivery, now: OffsetDateTime, asked: Option<Duration>) -> Option<OffsetDateTime> {
+    let retry = match purpose {
+        Purpose::Webhook | Purpose::CodeHost => retry::DELIVERY,
+        Purpose::Channel => retry::CHANNEL_MESSAGE,
+        Purpose::DirectMessages => retry::DIRECT_MESSAGE,
+    };
+    // The jitter keeps retries from arriving together.
+    let pause = retry.pause_after(due.attempts) * rand::random_range(0.9..1.0_f64);
+    let next = now + pause.max(asked.unwrap_or_default());
+    retry.allows(due.attempts, next - due.created_at).then_some(next)
 }

@@ -1,11 +1,11 @@
 //! Whether a connection works, and switching it off when it does not.
 
 use db::connections::ConnectionRow;
+use model::retry;
 use model::team_life::TeamState;
 use time::Duration;
 
 use super::attempt::Outcome;
-use super::deliveries::MAX_ATTEMPTS;
 use super::secrets::WRONG_KEY;
 use crate::change::{Change, NoRole};
 use crate::operating::security_events::Action;
@@ -38,14 +38,14 @@ impl Service {
     pub(super) async fn note_success(&self, row: &ConnectionRow) -> Result<()> {
         if let Some(since) = row.failing_since {
             // What was given up sooner failed while others arrived, so it would fail again.
-            db::deliveries::revive_given_up(&self.db, row.id, since + Duration::DAY, MAX_ATTEMPTS).await?;
+            db::deliveries::revive_given_up(&self.db, row.id, since + Duration::DAY, retry::DELIVERY.max_attempts).await?;
         }
         Ok(db::connections::update_health(&self.db, row.id, None, self.clock.now()).await?)
     }
 
     /// Switches off those that have failed for too long and have nothing left to try. A short outage in a quiet week does not count.
     pub(crate) async fn switch_off_given_up(&self) -> Result<()> {
-        for id in db::connections::list_given_up(&self.db, self.clock.now() - OFF_AFTER, MAX_ATTEMPTS).await? {
+        for id in db::connections::list_given_up(&self.db, self.clock.now() - OFF_AFTER, retry::DELIVERY.max_attempts).await? {
             if let Some(row) = db::connections::list(&self.db, None, Some(id)).await?.pop()
                 && let Some(why) = &row.problem
             {

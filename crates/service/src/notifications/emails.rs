@@ -4,7 +4,7 @@ use db::mailing::{MailRecipient, MailSchedule, UnsentEntry};
 use db::outgoing_mail::Ending;
 use mail::{Email, MailError};
 use model::ids::AccountId;
-use model::mailing::timing::{GIVE_UP_AFTER, QUIET_PERIOD, retry_at};
+use model::retry;
 use time::{Duration, OffsetDateTime};
 use uuid::Uuid;
 
@@ -15,6 +15,9 @@ mod digest;
 pub(crate) mod guests;
 mod html;
 mod text;
+
+/// An e-mail is sent when nothing new has arrived for this long.
+const QUIET_PERIOD: Duration = Duration::minutes(2);
 
 /// An e-mail is sent without a quiet period when its oldest item has waited this long, because a discussion can go on for hours.
 const MAX_DELAY: Duration = Duration::minutes(10);
@@ -34,11 +37,6 @@ pub(crate) fn schedule(now: OffsetDateTime) -> MailSchedule {
 }
 
 impl Service {
-    /// Claims an account that is due an e-mail.
-    pub(crate) async fn claim_digest(&self, now: OffsetDateTime) -> Result<Option<MailRecipient>> {
-        Ok(db::mailing::claim_recipient(&self.db, schedule(now)).await?)
-    }
-
     /// Turns off e-mail for the account that has this unsubscribe key.
     pub async fn unsubscribe(&self, key: &str) -> Result<()> {
         let unknown = || Error::missing("This unsubscribe link is not valid. Sign in and turn off e-mail in your settings.");
@@ -87,16 +85,16 @@ impl Service {
         Ok(())
     }
 
-    /// Schedules a retry after as long as the e-mail has already waited, so the delay doubles. Leaves what is two days old to the inbox.
+    /// Schedules the next attempt, and leaves the entries that are too old for one to the inbox.
     async fn schedule_retry(&self, recipient: &MailRecipient, unsent: Vec<UnsentEntry>, error: &MailError) -> Result<()> {
         let now = self.clock.now();
-        let (old, recent): (Vec<_>, Vec<_>) = unsent.into_iter().partition(|entry| now - entry.since >= GIVE_UP_AFTER);
+        let (old, recent): (Vec<_>, Vec<_>) = unsent.into_iter().partition(|entry| now - entry.since >= retry::MAIL.lifetime);
         if !old.is_empty() {
             tracing::warn!(account = %recipient.account, entries = old.len(), "gave up on an e-mail that could not be sent for two days");
             self.mark_sent(&old, None).await?;
             self.report_lost_digest(AccountId(recipient.account), &recipient.email, Ending::GivenUp, error).await?;
         }
-        let first = recent.iter().map(|entry| entry.since).min();
-        Ok(db::mailing::update_next_send(&self.db, recipient.account, first.map(|first| retry_at(now, first))).await?)
+        let next = recent.iter().map(|entry| now - entry.since).max().map(|age| now + retry::MAIL.pause_at(age));
+        Ok(db::mailing::update_next_send(&self.db, recipient.account, next).await?)
     }
 }

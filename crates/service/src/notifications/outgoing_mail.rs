@@ -98,9 +98,9 @@ impl Service {
         while self.sends_mail() && !stop.is_cancelled() {
             let Some(slot) = self.mail_slots.take().await else { break };
             let (service, now) = (self.clone(), self.clock.now());
-            if let Some(mail) = self.claim_mail(None, now).await? {
+            if let Some(mail) = db::outgoing_mail::claim(&self.db, None, now, now + LEASE).await? {
                 started.push(self.config.tasks.spawn(async move { was_sent(service.attempt(slot, mail, None).await) }));
-            } else if let Some(recipient) = self.claim_digest(now).await? {
+            } else if let Some(recipient) = db::mailing::claim_recipient(&self.db, super::emails::schedule(now)).await? {
                 started.push(self.config.tasks.spawn(async move { was_sent(service.send_digest(slot, &recipient).await) }));
             } else {
                 break;

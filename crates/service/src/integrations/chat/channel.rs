@@ -2,13 +2,13 @@
 
 use db::channel_news::News;
 use db::deliveries::DueDelivery;
+use model::retry;
 use model::sentence::{join_with_others, say_day};
 use render::rich_text::Line;
 
 use super::message::Paragraph;
 use super::size;
 use crate::integrations::attempt::Outcome;
-use crate::integrations::deliveries::CHANNEL_GIVE_UP;
 use crate::integrations::secrets::Opened;
 use crate::notifications::links::proposal_address;
 use crate::notifications::messages::{describe_merge, quote};
@@ -30,7 +30,7 @@ impl Service {
         let news = db::channel_news::find(&self.db, channel.row.team, position, now).await?;
         Ok(match news.and_then(|news| compose(&news, &self.config.links, &channel.row.slug)) {
             None => Outcome::Skipped,
-            Some(_) if now - due.created_at > CHANNEL_GIVE_UP => {
+            Some(_) if now - due.created_at > retry::CHANNEL_MESSAGE.lifetime => {
                 Outcome::Refused("It was dropped, because it is more than an hour old.".into())
             }
             Some(message) => self.post(channel, message).await,

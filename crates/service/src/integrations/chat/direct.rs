@@ -2,7 +2,7 @@
 
 use db::deliveries::DueDelivery;
 use model::ids::AccountId;
-use model::mailing::timing::GIVE_UP_AFTER;
+use model::retry;
 
 use super::message::Paragraph;
 use super::size;
@@ -27,7 +27,7 @@ impl Service {
         };
         let (now, mut unsent) = (self.clock.now(), db::direct_messages::list_unsent(&self.db, bot.row.team, account).await?);
         for entry in &mut unsent {
-            entry.is_relevant &= now - entry.position.at < GIVE_UP_AFTER;
+            entry.is_relevant &= now - entry.position.at < retry::MAIL.lifetime;
         }
         let mut groups = self.group_entries(&unsent).await?;
         let unlisted = groups.split_off(groups.len().min(MAX_ITEMS)).len();

@@ -4,16 +4,13 @@ use bus::Hint;
 use db::outgoing_mail::{ClaimedMail, Ending, NewMail};
 use mail::{Email, MailError};
 use model::ids::AccountId;
+use model::retry;
 use platform::clock::fresh_id;
 use serde_json::Value;
-use time::{Duration, OffsetDateTime};
 use uuid::Uuid;
 
 use super::{LEASE, Letter, Slot, Topic, was_sent};
 use crate::{Result, Service};
-
-/// The pause after a failure of our own, such as one of the database.
-const OWN_FAILURE_DELAY: Duration = Duration::seconds(30);
 
 pub(crate) enum Attempted {
     Sent,
@@ -32,14 +29,11 @@ pub(crate) fn ending_after(error: &MailError) -> Option<Ending> {
 }
 
 impl Service {
-    pub(super) async fn claim_mail(&self, new: Option<Uuid>, now: OffsetDateTime) -> Result<Option<ClaimedMail>> {
-        Ok(db::outgoing_mail::claim(&self.db, new, now, now + LEASE).await?)
-    }
-
     pub(super) async fn attempt_new(self, id: Uuid, letter: Letter) {
         let Some(slot) = self.mail_slots.take().await else { return };
         let attempt = async {
-            let Some(mail) = self.claim_mail(Some(id), self.clock.now()).await? else { return Ok(false) };
+            let now = self.clock.now();
+            let Some(mail) = db::outgoing_mail::claim(&self.db, Some(id), now, now + LEASE).await? else { return Ok(false) };
             self.attempt(slot, mail, Some(letter)).await
         };
         was_sent(attempt.await);
@@ -47,7 +41,8 @@ impl Service {
 
     /// Returns whether the e-mail was sent. `known` is its letter, if this process has just queued it.
     pub(super) async fn attempt(&self, slot: Slot, mail: ClaimedMail, known: Option<Letter>) -> Result<bool> {
-        if mail.expires_at <= self.clock.now() {
+        let now = self.clock.now();
+        if mail.expires_at <= now {
             db::outgoing_mail::finish(&self.db, mail.id, Ending::GivenUp, None).await?;
             return Ok(false);
         }
@@ -60,7 +55,7 @@ impl Service {
             Ok(Some(written)) => written,
             Ok(None) => return Ok(db::outgoing_mail::delete(&self.db, mail.id).await.map(|()| false)?),
             Err(error) => {
-                db::outgoing_mail::postpone(&self.db, mail.id, self.clock.now() + OWN_FAILURE_DELAY, None).await?;
+                db::outgoing_mail::postpone(&self.db, mail.id, now + retry::MAIL.pause_at(now - mail.created_at), None).await?;
                 return Err(error);
             }
         };
@@ -79,10 +74,12 @@ impl Service {
             Attempted::Interrupted => db::outgoing_mail::postpone(&self.db, mail.id, now, None).await,
             Attempted::Failed(error) => {
                 let (ending, error) = (ending_after(error), error.to_string());
-                let due = letter.retry_delay(now - mail.created_at).map(|delay| now + delay).filter(|due| *due < mail.expires_at);
-                match (ending, due) {
-                    (None, Some(due)) => db::outgoing_mail::postpone(&self.db, mail.id, due, Some(&error)).await,
-                    _ => db::outgoing_mail::finish(&self.db, mail.id, ending.unwrap_or(Ending::GivenUp), Some(&error)).await,
+                let retry = letter.retry();
+                let next = now + retry.pause_at(now - mail.created_at);
+                if ending.is_none() && retry.allows(mail.attempts, next - mail.created_at) {
+                    db::outgoing_mail::postpone(&self.db, mail.id, next, Some(&error)).await
+                } else {
+                    db::outgoing_mail::finish(&self.db, mail.id, ending.unwrap_or(Ending::GivenUp), Some(&error)).await
                 }
             }
         }

@@ -4,10 +4,9 @@ use std::net::IpAddr;
 
 use mail::Email;
 use model::ids::{AccountId, InvitationId, ProposalId, ShareId, TeamId, ThreadId};
-use model::mailing::timing::{GIVE_UP_AFTER, MAX_RETRY_DELAY};
+use model::retry::{self, Retry};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use time::Duration;
 
 use crate::signing_in::challenges::{CODE_LIFETIME, ChallengeId};
 use crate::signing_in::password_reset;
@@ -114,22 +113,13 @@ impl Letter {
         matches!(self, Self::Code { .. } | Self::PasswordReset { .. } | Self::Invitation { .. } | Self::Test { .. })
     }
 
-    /// Returns how long it is tried.
-    pub(crate) fn lifetime(&self) -> Duration {
+    /// Somebody waits for a code or a password link, so it is tried more often, and only while it is valid.
+    pub(crate) fn retry(&self) -> Retry {
         match self {
-            Self::Code { .. } | Self::Test { .. } => CODE_LIFETIME,
-            Self::PasswordReset { .. } => password_reset::LIFETIME,
-            _ => GIVE_UP_AFTER,
-        }
-    }
-
-    /// Returns the pause after a failure, or `None` if it is tried only once. The pause is the e-mail's age, so it doubles.
-    pub(super) fn retry_delay(&self, age: Duration) -> Option<Duration> {
-        match self {
-            Self::Test { .. } => None,
-            Self::Code { .. } => Some(age.clamp(Duration::seconds(15), Duration::MINUTE)),
-            Self::PasswordReset { .. } => Some(age.clamp(Duration::MINUTE, Duration::minutes(10))),
-            _ => Some(age.clamp(Duration::MINUTE, MAX_RETRY_DELAY)),
+            Self::Test { .. } => Retry { max_attempts: 1, lifetime: CODE_LIFETIME, ..retry::MAIL },
+            Self::Code { .. } => Retry { pauses: &[15, 30, 60], lifetime: CODE_LIFETIME, ..retry::MAIL },
+            Self::PasswordReset { .. } => Retry { pauses: &[60, 120, 240, 480, 600], lifetime: password_reset::LIFETIME, ..retry::MAIL },
+            _ => retry::MAIL,
         }
     }
 }
