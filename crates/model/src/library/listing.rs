@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-use super::design::{DesignFilter, DesignState};
+use super::design::DesignFilter;
 use super::search::Correction;
 use super::standing::Stage;
 use crate::account::Person;
@@ -150,10 +150,7 @@ pub struct ListedRow {
     /// What follows the line, and is not cut with it.
     pub notes: Vec<RowNote>,
     /// `None` for a comment.
-    #[serde(default)]
     pub stage: Option<Stage>,
-    /// The same for pages of earlier releases.
-    pub status: Option<RowStatus>,
     pub when: When,
 }
 
@@ -175,14 +172,6 @@ pub enum RowNote {
     RecheckOverdue,
     /// The words of the search that the row lacks.
     Missing(Vec<String>),
-}
-
-/// A design without an accepted text has its proposal's status.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum RowStatus {
-    Design(DesignState),
-    Proposal(Status),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

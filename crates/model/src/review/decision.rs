@@ -15,7 +15,6 @@ use time::OffsetDateTime;
 use super::gate::Gate;
 use super::practice::QuestionStatus;
 use crate::account::Person;
-use crate::design::DesignState;
 use crate::ids::ThreadId;
 use crate::lifecycle::Lifecycle;
 use crate::review::{ReviewStatus, Verdict};
@@ -74,8 +73,6 @@ pub struct Decision {
     pub changes: Option<String>,
     /// The architecture changes and accepted findings, as HTML; `None` if there are none.
     pub architecture: Option<String>,
-    /// The design's current state.
-    pub state: DesignState,
     pub life: Lifecycle,
     /// Where the design stands today.
     #[serde(default)]

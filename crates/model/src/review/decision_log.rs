@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::account::Person;
-use crate::design::DesignState;
 use crate::ids::ProposalId;
 use crate::origin::ImportFacts;
 use crate::page::Page;
@@ -113,10 +112,7 @@ pub struct DecisionRow {
     /// How many of the risks that it accepted still stand.
     pub risks: u32,
     pub outcome: Outcome,
-    /// What has become of an accepted design, for pages of earlier releases.
-    pub state: DesignState,
     /// What has become of the decision.
-    #[serde(default)]
     pub stage: Stage,
     /// `None` if it was decided before an import.
     #[serde(with = "time::serde::rfc3339::option")]

@@ -92,7 +92,6 @@ impl Handle<GetDecision> for Service {
             text: self.texts.render(row.text, None, Audience::Readers, targets).await?,
             changes,
             architecture,
-            state: standing.state,
             life: db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(not_found)?,
             newest: standing.version,
             standing,

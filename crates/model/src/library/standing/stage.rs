@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use super::Standing;
 use crate::design::DesignState;
 use crate::lifecycle::is_retired;
-use crate::listing::RowStatus;
 use crate::proposal::ProposalPage;
 use crate::status::Status;
 
@@ -98,13 +97,6 @@ impl Stage {
             Word::Accepted | Word::Implemented => Tone::Holds,
             _ => Tone::Plain,
         }
-    }
-
-    /// Returns the same for pages of earlier releases, which know no stages.
-    pub fn row_status(self, state: DesignState) -> RowStatus {
-        let statuses =
-            [Status::Draft, Status::InReview, Status::ChangesRequested, Status::Ready, Status::Rejected, Status::Deferred, Status::Closed];
-        statuses.into_iter().find(|status| Self::of_proposal(*status) == self).map_or(RowStatus::Design(state), RowStatus::Proposal)
     }
 
     fn of_state(state: DesignState) -> Self {

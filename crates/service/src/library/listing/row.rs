@@ -81,7 +81,6 @@ impl RowWriter<'_> {
             line: Words::Marked(place),
             notes: design.standing.notice().map(RowNote::Plain).into_iter().chain(missing).collect(),
             stage: None,
-            status: None,
             when: When::At(at),
             ..row
         }
@@ -104,7 +103,6 @@ impl RowWriter<'_> {
             line: Words::Plain(String::new()),
             notes: Vec::new(),
             stage: Some(design.stage),
-            status: Some(design.stage.row_status(design.state)),
             when: untouched.map_or(When::At(at), |imported| When::Dated(imported.short_date().unwrap_or_default())),
         }
     }

@@ -5,7 +5,6 @@ use async_trait::async_trait;
 use db::decision_log::{DecisionKey, KeyRange, ListedDecision};
 use model::account::Caller;
 use model::decision_log::{DecisionList, DecisionRow, Outcome, Week};
-use model::design::DesignState;
 use model::origin::ImportFacts;
 use model::page::Page;
 use model::role::Permission;
@@ -97,7 +96,6 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
         summary_html: filter.mark(&summary),
         risks: risks.saturating_sub(u32::try_from(decision.retired_risks).unwrap_or_default()),
         outcome: *outcome,
-        state: if is_earlier(decision) && standing.state == DesignState::Implemented { DesignState::Accepted } else { standing.state },
         stage: match decision.version {
             Some(version) => standing.stage_of_version(version),
             None => Stage::of_proposal(if *outcome == Outcome::Deferred { Status::Deferred } else { Status::Rejected }),

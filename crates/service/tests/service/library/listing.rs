@@ -27,7 +27,7 @@ async fn numbers(world: &World, mut query: ListQuery) -> Vec<i32> {
     let mut all = Vec::new();
     loop {
         let page = browse(world, &world.vi, query.clone()).await.page;
-        all.extend(page.items.iter().filter(|row| row.status.is_some()).map(number));
+        all.extend(page.items.iter().filter(|row| row.stage.is_some()).map(number));
         query.filter.after = page.next;
         if query.filter.after.is_none() {
             return all;
