@@ -2,7 +2,19 @@
 
 use model::account::Person;
 use model::ids::AccountId;
+use model::standing::{Standing, StandingFacts};
+use sqlx::types::Json;
 use uuid::Uuid;
+
+/// A column with the result of the SQL function `standing_facts`. `query_as!` converts it for a field of type [`Standing`].
+#[derive(Debug, sqlx::Decode)]
+pub(crate) struct StandingColumn(Json<StandingFacts>);
+
+impl From<StandingColumn> for Standing {
+    fn from(StandingColumn(Json(facts)): StandingColumn) -> Self {
+        facts.into()
+    }
+}
 
 /// Builds a person from a left-joined account. A deleted account becomes a former member.
 pub fn person(id: Option<Uuid>, name: Option<String>) -> Person {

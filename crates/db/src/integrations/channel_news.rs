@@ -3,15 +3,16 @@
 use model::ids::TeamId;
 use model::standing::Standing;
 use sqlx::PgExecutor;
-use sqlx::types::Json;
 use time::{Date, OffsetDateTime};
+
+use crate::decode::StandingColumn;
 
 pub struct News {
     /// The event's type.
     pub kind: String,
     pub design: i32,
     /// Where the design stands, without a restricted successor.
-    pub standing: Json<Standing>,
+    pub standing: Standing,
     /// The state that the event gave the design. Restoring it from the archive gives none.
     pub state: Option<String>,
     pub proposal: Option<i32>,
@@ -40,7 +41,7 @@ pub async fn find(db: impl PgExecutor<'_>, team: TeamId, position: i64, now: Off
         News,
         r#"
         select events.type as "kind!", designs.number as "design!", proposals.number as "proposal?",
-            standing(designs, null, $3) as "standing!: Json<Standing>",
+            standing_facts(designs, null, $3) as "standing!: StandingColumn",
             case when events.data ->> 'from' <> 'archived' then events.data ->> 'to' end as "state?",
             case when proposals.base > 0 then proposals.title else designs.title end as "title!",
             actors.name as "actor?", revisions.number as "revision?", left(revisions.note, 4000) as "note?",

@@ -2,12 +2,11 @@
 
 use model::design::Backlink;
 use model::ids::{AccountId, DesignId, TeamId};
-use model::standing::Standing;
 use sqlx::PgExecutor;
-use sqlx::types::Json;
 use time::OffsetDateTime;
 
 use crate::Writer;
+use crate::decode::StandingColumn;
 
 /// Replaces the references from a design's accepted text and latest open proposal. Unchanged rows are not rewritten.
 pub async fn replace(db: &mut Writer, team: TeamId, design: DesignId, accepted: &[i32], proposed: &[i32]) -> sqlx::Result<()> {
@@ -68,7 +67,7 @@ pub async fn list(
             join backlinks on backlinks.design = carried_names.design and key = 'd-' || backlinks.number
         )
         select other.slug as "team?", designs.number as "number!", designs.title as "title!",
-            standing(designs, null, $8) as "standing!: Json<Standing>",
+            standing_facts(designs, null, $8) as "standing!: StandingColumn",
             bool_or(accepted) as "accepted!"
         from links
         join designs on designs.id = links.design
@@ -96,9 +95,8 @@ pub async fn list(
         team: row.team,
         number: row.number,
         title: row.title,
-        state: row.standing.state,
         accepted: row.accepted,
-        standing: row.standing.0,
+        standing: row.standing.into(),
     });
     Ok(backlinks.collect())
 }

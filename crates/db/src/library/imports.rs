@@ -150,7 +150,7 @@ pub async fn correct(db: &mut Writer, design: DesignId, new: Corrected<'_>) -> s
         ), first as (
             update proposals
             set title = $2, created_at = $7, state = case when $4 then 'merged' else 'draft' end, merged_version = case when $4 then 1 end,
-                closed_by = null, closed_at = null, close_reason = null, closed_as = null,
+                closed_by = null, closed_at = null, close_reason = null, closed_as = null, closed_by_import = false,
                 held_by = case when not $4 then held_by end, held_at = case when not $4 then held_at end
             where design = $1
             returning id, held_at

@@ -6,11 +6,10 @@ use model::review::Verdict;
 use model::standing::Standing;
 use model::thread::{Kind, Outcome};
 use sqlx::PgExecutor;
-use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::decode::{parse_enum, person};
+use crate::decode::{StandingColumn, parse_enum, person};
 
 /// Inbox entries of one account and one proposal, each with the time from which its news is untold.
 pub struct Untold {
@@ -52,7 +51,7 @@ pub struct Subject {
     pub version: Option<i32>,
     pub is_author: bool,
     /// Where its design stands, without a restricted successor.
-    pub standing: Json<Standing>,
+    pub standing: Standing,
 }
 
 pub async fn find_subject(
@@ -77,7 +76,7 @@ pub async fn find_subject(
             (select max(number) from revisions where proposal = $1) as revision, merged_version as version,
             ($2 in (created_by, successor)) is true
                 or exists (select from contributions where document = $1 and account = $2) as "is_author!",
-            (select standing(designs, null, $3) from designs where id = proposals.design) as "standing!: Json<Standing>"
+            (select standing_facts(designs, null, $3) from designs where id = proposals.design) as "standing!: StandingColumn"
         from proposals
         where id = $1
         "#,

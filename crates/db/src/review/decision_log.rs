@@ -4,13 +4,12 @@ use model::decision_log::{LogEntry, Week};
 use model::ids::{AccountId, ProposalId, TeamId};
 use model::origin::ImportFacts;
 use model::sentence::say_date;
-use model::standing::Standing;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::decode::{parse_enum, person};
+use crate::decode::{StandingColumn, parse_enum, person};
 
 mod rows;
 
@@ -46,7 +45,7 @@ pub async fn list(
         select log.proposal as "id!", log.version as "version?", log.outcome as "outcome!", log.at as "at!",
             left(coalesce(log.summary, log.why), 4000) as "summary!", proposals.number as "proposal!", proposals.title as "change!",
             designs.number as "design!", designs.title as "title!", teams.slug as "slug!", teams.name as "team!",
-            accounts.id as "by?", accounts.name as "by_name?", standing(designs, $1, $6) as "standing!: Json<Standing>",
+            accounts.id as "by?", accounts.name as "by_name?", standing_facts(designs, $1, $6) as "standing!: StandingColumn",
             case when log.is_imported then import_facts(designs) end as "imported: Json<ImportFacts>"
         from decision_log as log
         join designs on designs.id = log.design and readable(designs, $1)
@@ -82,7 +81,7 @@ pub async fn list(
                 summary: row.summary,
                 by: person(row.by, row.by_name),
                 at: row.at,
-                standing: row.standing.0,
+                standing: row.standing.into(),
                 imported: row.imported.map(|Json(facts)| facts),
             })
         })

@@ -257,7 +257,6 @@ pub struct Backlink {
     /// The 12 in D-12.
     pub number: i32,
     pub title: String,
-    pub state: DesignState,
     /// Whether the reference is in its accepted text. Otherwise it is only in its newest open proposal.
     pub accepted: bool,
     #[serde(default)]

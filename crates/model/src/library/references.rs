@@ -6,6 +6,9 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex::Regex;
 
 use crate::lifecycle::ForeignDesign;
 use crate::request::Party;
@@ -133,6 +136,13 @@ impl Mentionable {
         }
         format!("[@{name}](/teams/{}{PEOPLE_PATH}{kind}-{id})", self.team)
     }
+}
+
+/// Replaces each mention with the bare name, for places that do not render Markdown.
+pub fn strip_mentions(text: &str) -> String {
+    static MENTION: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"\[(@(?:\\.|[^\]\\])*)\]\(/teams/[^/)]+/people#(?:person|group)-[0-9a-f-]{36}\)").expect("a pattern"));
+    MENTION.replace_all(text, |mention: &regex::Captures<'_>| mention[1].replace('\\', "")).into_owned()
 }
 
 /// Returns whether a text could contain a mention. This is cheaper than parsing it.

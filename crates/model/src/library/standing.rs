@@ -1,12 +1,14 @@
 //! Where a design stands: its state, the words that hold, since when, what is built, and what is due.
 //!
-//! The SQL function `standing` gathers the facts, and this module puts them into words. Every page, message, export and REST answer that
-//! names a design presents this value. A design's badge needs a [`Stage`], which cannot be made from a bare [`DesignState`].
+//! `facts.rs` chooses the standing from what the database holds, and this file puts it into words. Every page, message, export and REST
+//! answer that names a design presents this value. A design's badge needs a [`Stage`], which cannot be made from a bare [`DesignState`].
 
+mod facts;
 mod stage;
 #[cfg(test)]
 mod tests;
 
+pub use facts::StandingFacts;
 use serde::{Deserialize, Serialize};
 pub use stage::{Stage, Tone};
 use time::{Duration, OffsetDateTime};
@@ -22,7 +24,6 @@ pub const RECHECK_NOTICE_DAYS: i32 = 7;
 
 /// It has no title of a restricted design, so a page with it can be stored on a device.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
 pub struct Standing {
     pub state: DesignState,
     /// The newest accepted version, or 0 if there is none.
@@ -58,7 +59,6 @@ pub struct LeadingWords {
     /// With its corrections. Empty if nobody wrote any, as for an imported design. A proposal's reason can have Markdown.
     pub text: String,
     /// The newest merge, or the closing. `None` if an import or a move brought the decision.
-    #[serde(default)]
     pub when: Option<Moment>,
 }
 

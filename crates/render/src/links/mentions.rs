@@ -1,10 +1,8 @@
-//! Turns `@Name` in a comment into a mention of that person or group, and back.
+//! Turns `@Name` in a comment into a mention of that person or group.
 
 use std::ops::Range;
-use std::sync::LazyLock;
 
 use model::references::Mentionable;
-use regex::Regex;
 
 use crate::links::autolink::is_linkable;
 use crate::tree;
@@ -28,13 +26,6 @@ pub fn link_mentions(text: &str, called: &[Mentionable]) -> String {
         from = at.end;
     }
     out + &text[from..]
-}
-
-/// Replaces each mention with the bare name, for places that do not render Markdown.
-pub fn strip_mentions(text: &str) -> String {
-    static MENTION: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"\[(@(?:\\.|[^\]\\])*)\]\(/teams/[^/)]+/people#(?:person|group)-[0-9a-f-]{36}\)").expect("a pattern"));
-    MENTION.replace_all(text, |mention: &regex::Captures<'_>| mention[1].replace('\\', "")).into_owned()
 }
 
 /// Collects the `@Name` occurrences in a block, in text order.

@@ -9,4 +9,5 @@ mod sample_team;
 mod skipped_numbers;
 mod upgrade;
 mod upgrade_access;
+mod upgrade_imports;
 mod upgrade_values;

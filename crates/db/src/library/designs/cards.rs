@@ -10,13 +10,13 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::decode::{parse_enum, person};
+use crate::decode::{StandingColumn, parse_enum, person};
 
 struct CardRow {
     number: i32,
     title: String,
     restricted: bool,
-    standing: Json<Standing>,
+    standing: Standing,
     owner: Option<Uuid>,
     owner_name: Option<String>,
     imported: Option<Json<ImportFacts>>,
@@ -28,7 +28,7 @@ struct CardRow {
 impl CardRow {
     fn into_card(self) -> sqlx::Result<DesignCard> {
         let open = self.proposal_state.as_deref().map(parse_enum).transpose()?;
-        let Json(standing) = self.standing;
+        let standing = self.standing;
         Ok(DesignCard {
             stage: standing.stage(),
             line: if self.restricted { String::new() } else { standing.line() },
@@ -57,7 +57,7 @@ pub async fn list_cards(
     let rows = sqlx::query_as!(
         CardRow,
         r#"
-        select designs.number, designs.title, designs.restricted, standing(designs, null, $4) as "standing!: Json<Standing>",
+        select designs.number, designs.title, designs.restricted, standing_facts(designs, null, $4) as "standing!: StandingColumn",
             import_facts(designs) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
@@ -99,7 +99,7 @@ pub async fn search_cards(
         CardRow,
         r#"
         select found.number as "number!", found.title as "title!", found.restricted as "restricted!",
-            (select standing(designs, null, $6) from designs where id = found.id) as "standing!: Json<Standing>",
+            (select standing_facts(designs, null, $6) from designs where id = found.id) as "standing!: StandingColumn",
             (select import_facts(designs) from designs where id = found.id) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"

@@ -12,7 +12,7 @@ use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
 use crate::Writer;
-use crate::decode::parse_enum;
+use crate::decode::{StandingColumn, parse_enum};
 
 /// What stands for the title of a restricted design wherever others may see it.
 pub const RESTRICTED_TITLE: &str = "Restricted design";
@@ -35,12 +35,12 @@ pub async fn load_standings(
     at: OffsetDateTime,
 ) -> sqlx::Result<HashMap<Uuid, Standing>> {
     let query = sqlx::query!(
-        r#"select id, standing(designs, $2, $3) as "standing!: Json<Standing>" from designs where id = any($1)"#,
+        r#"select id, standing_facts(designs, $2, $3) as "standing!: StandingColumn" from designs where id = any($1)"#,
         designs,
         viewer.map(|viewer| viewer.0),
         at,
     );
-    Ok(query.fetch_all(db).await?.into_iter().map(|row| (row.id, row.standing.0)).collect())
+    Ok(query.fetch_all(db).await?.into_iter().map(|row| (row.id, row.standing.into())).collect())
 }
 
 /// Loads a design's lifecycle as of `at`.

@@ -14,7 +14,7 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::decode::{parse_enum, person};
+use crate::decode::{StandingColumn, parse_enum, person};
 
 /// A requested reviewer, as the query encodes it.
 #[derive(Debug, Deserialize)]
@@ -53,7 +53,7 @@ struct SummaryRow {
     title: String,
     changed_at: OffsetDateTime,
     labels: Vec<String>,
-    standing: Json<Standing>,
+    standing: Standing,
     owner: Option<Uuid>,
     owner_name: Option<String>,
     proposal: Option<i32>,
@@ -66,7 +66,8 @@ struct SummaryRow {
 
 impl SummaryRow {
     fn into_summary(self) -> sqlx::Result<DesignSummary> {
-        let (proposal, Json(standing)) = (self.proposal.zip(self.proposal_state), self.standing);
+        let proposal = self.proposal.zip(self.proposal_state);
+        let standing = self.standing;
         Ok(DesignSummary {
             id: DesignId(self.id),
             number: self.number,
@@ -101,7 +102,7 @@ pub async fn load_summaries(
         SummaryRow,
         r#"
         select designs.id, designs.number, designs.title, designs.changed_at, designs.labels,
-            standing(designs, $3, $2) as "standing!: Json<Standing>", import_facts(designs) as "imported: Json<ImportFacts>",
+            standing_facts(designs, $3, $2) as "standing!: StandingColumn", import_facts(designs) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.number as "proposal?", open.state as "proposal_state?",
             (

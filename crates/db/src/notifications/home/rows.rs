@@ -9,7 +9,7 @@ use sqlx::types::Json;
 use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
-use crate::decode::person;
+use crate::decode::{StandingColumn, person};
 
 /// The viewer's earliest open follow-up in a proposal.
 #[derive(Debug, Deserialize)]
@@ -29,7 +29,7 @@ pub struct ProposalRow {
     pub design: i32,
     pub design_title: String,
     /// Where its design stands.
-    pub standing: Json<Standing>,
+    pub standing: Standing,
     /// The version that it became.
     pub version: Option<i32>,
     /// Whether it changes an accepted text.
@@ -77,7 +77,8 @@ pub async fn load_rows(
         ProposalRow,
         r#"
         select proposals.id as "id!", proposals.number as "number!", proposals.title as "title!", designs.number as "design!",
-            designs.title as "design_title!", standing(designs, $2, $3) as "standing!: Json<Standing>", proposals.merged_version as "version?",
+            designs.title as "design_title!", standing_facts(designs, $2, $3) as "standing!: StandingColumn",
+            proposals.merged_version as "version?",
             coalesce(previous_version(designs.id, proposals.merged_version), designs.version) > 0 as "is_change!",
             designs.team as "team!",
             proposals.created_by as "by?", (select name from accounts where id = proposals.created_by) as "by_name?",

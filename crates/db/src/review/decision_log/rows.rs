@@ -11,7 +11,7 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::decode::{parse_enum, person};
+use crate::decode::{StandingColumn, parse_enum, person};
 
 pub struct DecisionKey {
     pub proposal: Uuid,
@@ -93,7 +93,8 @@ pub async fn load_rows(
     let rows = sqlx::query!(
         r#"
         select proposals.id as "id!", proposals.number as "proposal!", teams.slug as "slug!", teams.name as "team!",
-            coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!", standing(designs, $1, $3) as "standing!: Json<Standing>",
+            coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!",
+            standing_facts(designs, $1, $3) as "standing!: StandingColumn",
             coalesce(previous_version(designs.id, log.version), proposals.base) > 0 as "is_change!",
             case when coalesce(previous_version(designs.id, log.version), proposals.base) > 0 then proposals.title else designs.title end
                 as "title!",
@@ -134,7 +135,7 @@ pub async fn load_rows(
             is_change: row.is_change,
             version: row.version,
             outcome: parse_enum(&row.outcome)?,
-            standing: row.standing.0,
+            standing: row.standing.into(),
             summary: row.summary,
             by: person(row.by, row.by_name),
             facts: row.facts.map(|Json(facts)| facts),

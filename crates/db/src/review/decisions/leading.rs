@@ -88,8 +88,7 @@ pub async fn find_refusal(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Re
     let row = sqlx::query!(
         r#"
         select proposals.number, proposals.closed_as as "closed_as!", coalesce(proposals.close_reason, '') as "reason!",
-            proposals.closed_at as "at!", accounts.id as "by?", accounts.name as "by_name?",
-            proposals.closed_at = proposals.created_at and exists (select from sources where design = $1 and origin is not null) as "imported!"
+            proposals.closed_at as "at!", accounts.id as "by?", accounts.name as "by_name?", proposals.closed_by_import
         from proposals
         left join accounts on accounts.id = proposals.closed_by
         where proposals.design = $1 and proposals.closed_as is not null
@@ -109,7 +108,7 @@ pub async fn find_refusal(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Re
             reason: row.reason,
             by,
             at: row.at,
-            imported: row.imported,
+            imported: row.closed_by_import,
         })
     })
     .transpose()

@@ -29,19 +29,21 @@ pub async fn release(db: &mut Writer, proposal: ProposalId) -> sqlx::Result<()> 
     Ok(())
 }
 
-/// Closes a proposal and releases any hold.
+/// Closes a proposal and releases any hold. With `by_import`, the reason is Quorum's own sentence about the file.
 pub async fn close(
     db: &mut Writer,
     proposal: ProposalId,
     by: AccountId,
     reason: &str,
     closed_as: Option<ClosedAs>,
+    by_import: bool,
     at: OffsetDateTime,
 ) -> sqlx::Result<()> {
     sqlx::query!(
         "
         update proposals
-        set state = 'closed', closed_by = $2, closed_at = $3, close_reason = $4, closed_as = $5, held_by = null, held_at = null
+        set state = 'closed', closed_by = $2, closed_at = $3, close_reason = $4, closed_as = $5, closed_by_import = $6,
+            held_by = null, held_at = null
         where id = $1
         ",
         proposal.0,
@@ -49,6 +51,7 @@ pub async fn close(
         at,
         reason,
         closed_as.map(ClosedAs::as_str),
+        by_import,
     )
     .execute(&mut **db)
     .await?;
@@ -61,7 +64,7 @@ pub async fn reopen(db: &mut Writer, proposal: ProposalId) -> sqlx::Result<()> {
         "
         update proposals
         set state = case when exists (select from revisions where revisions.proposal = proposals.id) then 'in_review' else 'draft' end,
-            closed_by = null, closed_at = null, close_reason = null
+            closed_by = null, closed_at = null, close_reason = null, closed_by_import = false
         where id = $1
         ",
         proposal.0,

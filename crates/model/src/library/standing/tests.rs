@@ -1,3 +1,5 @@
+use serde_json::{Map, Value, json};
+
 use super::*;
 
 fn on(day: &str) -> Moment {
@@ -59,4 +61,44 @@ fn a_recheck_names_its_day_as_people_would() {
         "The re-check was due on 8 January, so",
     ];
     assert!(said.iter().zip(starts).all(|(said, start)| said.starts_with(start)), "{said:?}");
+}
+
+/// Returns the standing of an accepted design with one version, and with these facts.
+fn chosen(facts: Value) -> Standing {
+    let mut all = json!({ "state": "accepted", "version": 1, "versions": [1], "archived": false });
+    all.as_object_mut().unwrap().extend(serde_json::from_value::<Map<_, _>>(facts).unwrap());
+    serde_json::from_value::<StandingFacts>(all).unwrap().into()
+}
+
+#[test]
+fn a_summary_leads_before_the_reason_and_only_an_amendment_falls_back_on_its_title() {
+    for (versions, current, merge, why, is_imported, source, text) in [
+        (&[1][..], None, Some("Merge"), "Why", false, Source::Decision, "Merge"),
+        (&[1], None, None, "Why", false, Source::Decision, "Why"),
+        (&[1], None, None, "Imported from a.md.", true, Source::Decision, ""),
+        (&[101], None, None, "", false, Source::Decision, ""),
+        (&[1, 2], Some("Current"), Some("Merge"), "Why", false, Source::Summary, "Current"),
+        (&[1, 2], None, Some("Merge"), "Why", false, Source::Amendment, "Merge"),
+        (&[1, 2], None, None, "", false, Source::Amendment, "Title"),
+    ] {
+        let decision = json!({
+            "title": "Title", "why": why, "merge_summary": merge, "current_summary": current, "merged_at": on("2027-05-14"),
+            "is_imported": is_imported,
+        });
+        let words = chosen(json!({ "version": versions.last(), "versions": versions, "decision": decision })).words.unwrap();
+        assert_eq!((words.source, words.text.as_str(), words.when.is_none()), (source, text, is_imported));
+    }
+}
+
+#[test]
+fn an_end_takes_only_its_own_change_of_state_and_tells_nothing_of_a_restricted_successor() {
+    let end = |state: &str| {
+        let change = json!({ "state": state, "reason": "Events were lost.", "at": on("2027-07-02") });
+        let successor = json!({ "prefix": "RFC", "number": 2, "title": "Secret", "state": "withdrawn", "restricted": true });
+        chosen(json!({ "state": "superseded", "state_change": change, "successor": successor })).end.unwrap()
+    };
+    let End { by, reason, .. } = end("superseded");
+    assert_eq!((by.unwrap().name.as_str(), reason.as_str()), ("former member", "Events were lost."));
+    let successor = Some(Successor { number: 2, name: "RFC-2".into(), title: None, has_ended: false });
+    assert_eq!(end("implemented"), End { by: None, when: None, reason: String::new(), successor });
 }

@@ -52,7 +52,8 @@ pub async fn enter(change: &mut Change, arrival: &Arrival, state: ImportState, s
 }
 
 pub async fn close(change: &mut Change, arrival: &Arrival, closed_as: Option<ClosedAs>) -> Result<()> {
-    db::proposals::close(&mut change.tx, arrival.proposal, change.by.account, &why(arrival), closed_as, arrival.at).await?;
+    let by_import = true;
+    db::proposals::close(&mut change.tx, arrival.proposal, change.by.account, &why(arrival), closed_as, by_import, arrival.at).await?;
     Ok(db::documents::update_state(&mut change.tx, arrival.proposal, DocumentState::Closed).await?)
 }
 

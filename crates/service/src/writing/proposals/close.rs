@@ -35,7 +35,8 @@ impl Change {
     /// Closes an open proposal, whose design and text must be locked.
     pub(crate) async fn close(&mut self, context: &ProposalContext, reason: &str, closed_as: Option<ClosedAs>) -> Result<()> {
         let proposal = context.proposal;
-        db::proposals::close(&mut self.tx, proposal, self.by.account, reason, closed_as, self.at).await?;
+        let by_import = false;
+        db::proposals::close(&mut self.tx, proposal, self.by.account, reason, closed_as, by_import, self.at).await?;
         db::documents::update_state(&mut self.tx, proposal, DocumentState::Closed).await?;
         self.notify_watchers(proposal, &InboxDetail { news: Some(WatchEvent::Closed), ..InboxDetail::default() }).await?;
         self.tell_authors(proposal, Decided::by_closing(closed_as), InboxDetail::default()).await?;

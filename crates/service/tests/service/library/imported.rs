@@ -5,6 +5,7 @@ use api::decision_log::{GetDecisionChart, ListDecisionRows};
 use api::designs::{BrowseDesigns, ListActiveDesigns, ListProposals, SetLabels};
 use api::hand_over::SetDesignOwner;
 use api::home::GetHome;
+use api::proposals::{CloseProposal, ReopenProposal};
 use api::search::SearchTeams;
 use api::standing::GetStanding;
 use model::account::Caller;
@@ -117,4 +118,23 @@ async fn an_import_is_mine_for_its_authors_and_a_chosen_owner_but_never_for_the_
             assert_eq!(rows.iter().map(|row| &row.from[..3]).collect::<Vec<_>>(), expected, "{} {search}", who.name);
         }
     }
+}
+
+#[testkit::test]
+async fn a_person_who_closes_an_import_again_gives_a_reason_even_in_the_words_of_the_import(db: PgPool) {
+    let world = World::new(db).await;
+    import_archive(&world).await;
+    let closing = async || {
+        let decisions = world.service.call(&world.vi, GetStanding { team: SLUG.into(), number: 3 }).await.unwrap();
+        (decisions.standing.line(), decisions.refusal.unwrap())
+    };
+    let (line, refusal) = closing().await;
+    assert_eq!((line.as_str(), refusal.imported), ("", true));
+
+    let proposal = world.service.call(&world.di, ListProposals { team: SLUG.into(), number: 3, after: None }).await.unwrap().items[0].id;
+    world.service.call(&world.di, ReopenProposal { proposal }).await.unwrap();
+    let close = CloseProposal { closed_as: Some(refusal.closed_as), ..CloseProposal::new(proposal, &refusal.reason) };
+    world.service.call(&world.di, close).await.unwrap();
+    let (line, refusal) = closing().await;
+    assert_eq!((line.as_str(), refusal.imported), ("Imported from rejected.md.", false));
 }

@@ -58,7 +58,7 @@ async fn backlinks_list_each_referring_design_once(db: PgPool) {
     assert_eq!(backlinks_of(&world, 1).await, [(3, false), (2, false)]);
     assert_eq!(backlinks_of(&world, 3).await, NO_BACKLINKS, "code names nothing");
     let links = world.service.call(&world.vi, ListBacklinks { team: SLUG.into(), number: 1, after: None }).await.unwrap().items;
-    assert_eq!((links[0].title.as_str(), links[0].state), ("Queue", DesignState::Proposed));
+    assert_eq!((links[0].title.as_str(), links[0].standing.state), ("Queue", DesignState::Proposed));
 }
 
 #[testkit::test]

@@ -58,15 +58,9 @@ async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgP
     let record = "# Keys\n\n## Context\n\nKeys leak.\n\n## Decision\n\n![Keys](keys.png)\n\n### Rotation\n\nKeys rotate daily.\n";
     reject(&world, draft(&world, "Keys", record).await, "Imported from keys.md.").await;
     world.write(&world.ada, proposal, "Keys that leak must rotate.").await;
-    let imported_from = async |path: &str| {
-        let source = "insert into sources (design, team, path, origin)
-            select id, team, $1, jsonb_build_object('path', $1::text) from designs where title = 'Keys'
-            on conflict (design) do update set origin = excluded.origin";
-        sqlx::query(source).bind(path).execute(&world.db).await.unwrap();
-        related(&world, proposal).await.remove(0).decision
-    };
-    assert_eq!(imported_from("other.md").await, "Imported from keys.md.", "a person wrote that");
-    assert_eq!(imported_from("keys.md").await, "Keys rotate daily.", "an import writes no decision");
+    assert_eq!(related(&world, proposal).await[0].decision, "Imported from keys.md.", "a person wrote that");
+    sqlx::query("update proposals set closed_by_import = true where title = 'Keys'").execute(&world.db).await.unwrap();
+    assert_eq!(related(&world, proposal).await[0].decision, "Keys rotate daily.", "an import writes no decision");
 }
 
 #[testkit::test]
