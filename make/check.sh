@@ -36,8 +36,6 @@ features=$(grep -rn 'cfg(feature' app/src | wc -l)
 [ "$features" -le 2 ] || fail "$features cfg(feature) lines in app; two at most"
 ! git grep -l '^test = false' '*/Cargo.toml' | sed 's|Cargo.toml$|src/|' | xargs git grep --untracked -nE '^ *#\[(cfg\(test\)|(\w+::)?test)' -- ||
     fail "Tests in a crate with 'test = false' never run. Move the code to a pure crate, or test it from crates/service/tests or server/tests."
-node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for migrations is broken: see 'node --test make/checks/migrations.test.mjs'."
-node make/checks/migrations.mjs
 
 stage "the types that Rust declares for TypeScript"
 bash make/types.sh --check

@@ -131,7 +131,6 @@ prove released released
 prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
 prove restructuring env QUORUM_GAMES="${QUORUM_GAMES:-$((30 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=restructuring TIMES=1
 prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((20 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
-prove upgrades bash make/releases/upgrade.sh
 prove operations operations
 prove newcomer bash make/newcomers/debian.sh
 prove docker bash make/newcomers/docker.sh

@@ -45,8 +45,6 @@ jobs:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
-          # The check of upgrades builds the previous release.
-          fetch-depth: 0
       - uses: ./.github/actions/toolchain
       - if: matrix.check == 'audit'
         run: cargo install --locked cargo-deny

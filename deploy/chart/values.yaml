@@ -15,9 +15,11 @@ database:
 
 # More than one replica needs a bus, through which the processes tell each other about changes.
 replicas: 1
-# A NATS server that only Quorum can reach, such as nats://nats:4222. With a bus, rolling updates need no downtime.
+# A NATS server that only Quorum can reach, such as nats://nats:4222.
 # A password can come from envFrom: nats://quorum:$(NATS_PASSWORD)@nats:4222
 bus: ""
+# Replaces the pods one by one, without downtime. It needs a bus, and works only for a release without migrations.
+rollingUpdate: false
 
 # The networks of the ingress controller's pods, such as 10.244.0.0/16. Without them, all visitors share one rate limit.
 trustedProxies: ""

@@ -27,6 +27,8 @@ build_chart "$here"
 check "helm lint finds nothing" helm lint --strict "$chart" "${url[@]}"
 check "it refuses to go without publicUrl" refuses publicUrl helm template quorum "$chart"
 check "it refuses replicas without a bus" refuses bus helm template quorum "$chart" "${url[@]}" --set replicas=2
+check "it refuses rolling updates without a bus" refuses bus helm template quorum "$chart" "${url[@]}" --set rollingUpdate=true
+check "it stops all pods first, also with a bus" prints 'type: Recreate' helm template quorum "$chart" "${url[@]}" --set replicas=2,bus=nats://nats:4222
 
 names_registry() {
     registry=registry.example.org/team source_url=https://git.example.org/quorum build_chart "$here/elsewhere"
@@ -60,6 +62,7 @@ grows() {
     cat >"$here/values.yaml" <<'VALUES'
 replicas: 3
 bus: nats://nats:4222
+rollingUpdate: true
 trustedProxies: 10.244.0.0/16
 env: { QUORUM_LOG_FORMAT: text, QUORUM_SOCKET_MESSAGE_BYTES: 33554432 }
 envFrom: [{ secretRef: { name: quorum-settings } }]

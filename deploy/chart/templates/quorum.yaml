@@ -10,13 +10,13 @@ spec:
   selector:
     matchLabels: {{ $labels }}
   strategy:
-    {{- if .Values.bus }}
+    {{- if .Values.rollingUpdate }}
     type: RollingUpdate
     rollingUpdate:
       maxUnavailable: 0
       maxSurge: 1
     {{- else }}
-    # Without a bus, the old and the new process would not hear of each other's changes.
+    # A release with migrations does not start while an older process is connected to the database.
     type: Recreate
     {{- end }}
   template:

@@ -1,11 +1,10 @@
-//! Brings the schema up to date while other processes keep working, or says why it cannot.
+//! Brings the schema up to date, or says why it cannot.
 
 use std::fmt::Display;
 use std::time::Duration;
 
 use clap::Args;
 use db::schema;
-use db::schema::STOPS;
 use sqlx::{Connection, PgConnection};
 use tokio::time::{Instant, sleep};
 
@@ -25,7 +24,7 @@ const EXIT_DELAY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Args)]
 pub struct MigrateArgs {
-    /// Change nothing. Show the missing migrations, whether running processes must stop first, and the age of the newest backup
+    /// Change nothing. Show the missing migrations, the older processes that must stop first, and the age of the newest backup
     ///
     /// Exits with 1 if this version cannot use the database.
     #[arg(long)]
@@ -40,10 +39,7 @@ pub async fn run(settings: &DatabaseConfig, arguments: MigrateArgs) -> Result<bo
     let plan = plan(settings).await?;
     let mut lines = vec![plan.summary()];
     if plan.format().is_some() {
-        lines.extend(plan.missing().map(|migration| {
-            let mark = if STOPS.contains(&migration.version) { " (stops older processes)" } else { "" };
-            format!("  {:04} {}{mark}", migration.version, migration.description)
-        }));
+        lines.extend(plan.missing().map(|migration| format!("  {:04} {}", migration.version, migration.description)));
         lines.extend(plan.problem().into_iter().chain(plan.still_running()));
         let age = schema::find_backup_age(&mut database::dedicated(settings).await?).await.map_err(unreadable)?;
         lines.push(describe_backup(age));

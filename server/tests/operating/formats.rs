@@ -102,12 +102,8 @@ fn kept(name: &str) -> PathBuf {
 }
 
 /// Returns the formats in the table of `docs/formats.md`.
-fn released_formats() -> Vec<i64> {
-    include_str!("../../../docs/formats.md").lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" |")?.0.parse().ok()).collect()
-}
-
-fn kept_formats() -> impl Iterator<Item = i64> {
-    released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists())
+fn released_formats() -> impl Iterator<Item = i64> {
+    include_str!("../../../docs/formats.md").lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" |")?.0.parse().ok())
 }
 
 fn read_facts(format: i64) -> Facts {
@@ -304,7 +300,7 @@ async fn assert_restores_and_erases(beside: &PgPool, format: i64) {
 
 #[testkit::test(slow, no_schema)]
 async fn every_kept_database_opens_whole(db: PgPool) {
-    for format in kept_formats() {
+    for format in released_formats() {
         println!("format {format}");
         let folder = tempfile::tempdir().expect("a folder");
         let (url, facts) = load(&db, format, folder.path()).await;
@@ -318,7 +314,7 @@ async fn every_kept_database_opens_whole(db: PgPool) {
 #[testkit::test(slow, no_schema)]
 async fn every_backup_that_a_release_wrote_is_restored_whole(db: PgPool) {
     // Earlier releases left only a database.
-    for format in kept_formats().filter(|format| *format >= 90) {
+    for format in released_formats().filter(|format| *format >= 90) {
         let url = empty_database(&db).await;
         succeed(quorum(&url, &["restore", "--open"]).arg(kept(&format!("{format:04}.tar")))).await;
         let restored = PgPool::connect(&url).await.expect("a connection");
@@ -330,25 +326,21 @@ async fn every_backup_that_a_release_wrote_is_restored_whole(db: PgPool) {
 
 #[testkit::test(slow, no_schema)]
 async fn the_oldest_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
-    assert_restores_and_erases(&db, kept_formats().next().expect("a format")).await;
+    assert_restores_and_erases(&db, released_formats().next().expect("a format")).await;
 }
 
 #[testkit::test(no_schema)]
 #[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn every_later_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
-    let formats = futures::stream::iter(kept_formats().skip(1));
+    let formats = futures::stream::iter(released_formats().skip(1));
     // Each format runs a server with its own pool, and the tests share 200 connections.
     futures::StreamExt::for_each_concurrent(formats, 4, |format| assert_restores_and_erases(&db, format)).await;
 }
 
 #[test]
-fn every_earlier_format_has_a_kept_database() {
-    let newest = db::MIGRATIONS.iter().map(|migration| migration.version).max();
-    let formats = released_formats();
-    assert_eq!(formats.first(), Some(&31), "the table in docs/formats.md was read");
-    for format in formats.into_iter().filter(|format| Some(*format) != newest) {
-        for name in [format!("{format:04}.sql.gz"), format!("{format:04}.json")] {
-            assert!(kept(&name).exists(), "{name} is missing: run make/releases/keep.sh with the binary of that release");
-        }
-    }
+fn exactly_the_released_formats_have_a_kept_database() {
+    let names = std::fs::read_dir(kept("")).expect("the folder").map(|file| file.expect("a file").file_name());
+    let mut formats: Vec<i64> = names.filter_map(|name| name.to_str()?.strip_suffix(".sql.gz")?.parse().ok()).collect();
+    formats.sort_unstable();
+    assert_eq!(formats, released_formats().collect::<Vec<_>>(), "run make/releases/keep.sh with the binary of the release");
 }

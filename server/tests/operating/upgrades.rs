@@ -1,19 +1,12 @@
-//! Migrating while other processes use the database. `make prove ONLY=upgrades` does the same with the previous release's binary.
+//! Migrating while other processes use the database.
 
 use std::process::Stdio;
 
-use db::schema::STOPS;
 use sqlx::postgres::PgConnectOptions;
 use sqlx::{ConnectOptions, Connection, PgConnection, PgPool};
 use tokio::io::{AsyncBufReadExt, BufReader};
 
-use crate::common::browser::Browser;
 use crate::operating::support::{Running, empty_database, quorum, run, succeed, url_of, wait_until};
-
-const LATER_MIGRATION: &str = "
-    alter table accounts add column nickname text;
-    alter table instance add column motto text;
-    insert into _sqlx_migrations (version, description, success, checksum, execution_time) values (9000, 'later', true, '', 0)";
 
 fn newest() -> i64 {
     db::MIGRATIONS.iter().map(|migration| migration.version).max().expect("a migration")
@@ -34,40 +27,19 @@ async fn format_of(db: &mut PgConnection) -> i64 {
     sqlx::query_scalar("select max(version) from _sqlx_migrations").fetch_one(db).await.expect("a format")
 }
 
-async fn assert_signs_in(server: &Running) {
-    let browser = Browser::new(&server.url, &server.url);
-    browser.sign_in("ada@example.org", "tulip anchor basil").await.assert_ok();
-    assert_eq!(browser.signed_in_name().await.as_deref(), Some("Ada"));
-}
-
-#[testkit::test(slow, own_database)]
-async fn a_process_serves_and_restarts_on_a_later_harmless_migration(db: PgPool) {
+#[testkit::test(slow)]
+async fn a_process_starts_beside_others_of_its_format_without_the_lock_of_migrations(db: PgPool) {
     let url = url_of(&db);
-    let password = tempfile::NamedTempFile::new().expect("a file");
-    std::fs::write(&password, "tulip anchor basil").expect("a password");
-    let create = ["account", "create", "--email", "ada@example.org", "--name", "Ada", "--password-file"];
-    succeed(quorum(&url, &create).arg(password.path())).await;
-    let mut server = Running::start(&mut quorum(&url, &["serve"])).await;
-    assert_signs_in(&server).await;
-
-    sqlx::raw_sql(LATER_MIGRATION).execute(&db).await.expect("a later migration");
-    assert_signs_in(&server).await;
-    server.child.kill().await.expect("it ends");
-
-    // A start with nothing to migrate does not wait for a process that is migrating.
-    let mut migrating = connect(&url, "test").await;
-    let _transaction = db::schema::begin_migration(&mut migrating).await.expect("the lock");
-    assert_signs_in(&Running::start(&mut quorum(&url, &["serve"])).await).await;
-    let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
-    assert!(plan.contains("format 9000") && plan.contains("can run on it"), "{plan}");
+    let mut other = connect(&url, &format!("quorum/0.0.9/{}", newest())).await;
+    let _transaction = db::schema::begin_migration(&mut other).await.expect("the lock");
+    Running::start(&mut quorum(&url, &["serve"])).await;
 }
 
 #[testkit::test(slow, own_database)]
-async fn a_process_refuses_to_start_after_a_later_stopping_migration(db: PgPool) {
-    sqlx::raw_sql(LATER_MIGRATION).execute(&db).await.expect("a later migration");
-    sqlx::raw_sql("update schema_stop set migration = 9000").execute(&db).await.expect("a stop");
+async fn a_process_refuses_to_start_after_any_later_migration(db: PgPool) {
+    sqlx::raw_sql("insert into _sqlx_migrations values (9000, 'later', now(), true, '', 0)").execute(&db).await.expect("a migration");
     let refused = run(&mut quorum(&url_of(&db), &["serve", "--listen", "127.0.0.1:0"])).await;
-    assert!(refused.code == Some(2) && refused.err.contains("needs format 9000 or later"), "{refused:?}");
+    assert!(refused.code == Some(2) && refused.err.contains("upgraded by a newer Quorum: it has format 9000"), "{refused:?}");
     let plan = run(&mut quorum(&url_of(&db), &["migrate", "--plan"])).await;
     assert!(plan.code == Some(1) && plan.out.contains("Install the newer version"), "{plan:?}");
 }
@@ -80,10 +52,10 @@ async fn a_changed_migration_is_refused(db: PgPool) {
 }
 
 #[testkit::test(slow, no_schema)]
-async fn a_stopping_migration_is_refused_while_an_older_process_is_connected(beside: PgPool) {
-    // The next migration is harmless, but the older processes could not restart after it.
-    let (url, mut db) = database_of_format(&beside, 35).await;
-    let older = [connect(&url, "quorum").await, connect(&url, "quorum/0.0.9/36").await];
+async fn a_migration_is_refused_while_an_older_process_is_connected(beside: PgPool) {
+    let previous = newest() - 1;
+    let (url, mut db) = database_of_format(&beside, previous).await;
+    let older = [connect(&url, "quorum").await, connect(&url, &format!("quorum/0.0.9/{previous}")).await];
     let _newer = connect(&url, "quorum/9.0.0/9000").await;
     let _on_another_database = connect(&url_of(&beside), "quorum/0.0.8/31").await;
 
@@ -92,12 +64,10 @@ async fn a_stopping_migration_is_refused_while_an_older_process_is_connected(bes
     let expected = "Quorum (an earlier release) still runs at 127.0.0.1. Quorum 0.0.9 still runs at 127.0.0.1. It cannot run on";
     assert!(refused.err.contains(expected) && refused.err.matches("still runs").count() == 2, "{refused:?}");
     let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
-    for words in
-        ["must stop first", "\n  0036 company sign in\n  0037 readers (stops older processes)\n", expected, "No backup is recorded"]
-    {
+    for words in ["must stop first", &format!("\n  {:04} ", newest()), expected, "No backup is recorded"] {
         assert!(plan.contains(words), "{words}: {plan}");
     }
-    assert_eq!(format_of(&mut db).await, 35);
+    assert_eq!(format_of(&mut db).await, previous);
 
     for process in older {
         process.close().await.expect("a goodbye");
@@ -152,10 +122,9 @@ async fn the_plan_changes_nothing_and_tells_the_age_of_the_backup(db: PgPool) {
     assert_eq!(plan, format!("The database has format {:04}; there is nothing to migrate.\nThe newest backup is 3 days old.", newest()));
 }
 
+/// The releases from format 0043 to 0090 do not compare formats. They start unless this table names a migration that they lack.
 #[testkit::test]
-async fn the_code_the_database_and_the_manual_agree_on_the_stops(db: PgPool) {
+async fn the_database_tells_earlier_releases_not_to_start(db: PgPool) {
     let recorded: i64 = sqlx::query_scalar("select migration from schema_stop").fetch_one(&db).await.expect("a row");
-    assert_eq!(Some(&recorded), STOPS.last());
-    let listed = STOPS.iter().map(|stop| format!("{stop:04}")).collect::<Vec<_>>().join(", ");
-    assert!(include_str!("../../../docs/formats.md").lines().any(|line| line == listed), "docs/formats.md must list {listed}");
+    assert!(recorded > 90);
 }

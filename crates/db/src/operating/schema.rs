@@ -6,9 +6,6 @@
 use sqlx::migrate::{Migrate, MigrateError, Migration};
 use sqlx::{Connection, PgConnection, Postgres, Transaction};
 
-/// The migrations that an older process cannot run on. `make/checks/migrations.mjs` reads this list.
-pub const STOPS: &[i64] = &[7, 8, 10, 15, 19, 22, 25, 28, 29, 30, 32, 33, 35, 37, 49, 55, 56, 91, 92, 93];
-
 /// Where sqlx records migrations.
 const HISTORY: &str = "_sqlx_migrations";
 
@@ -40,14 +37,6 @@ pub async fn list_applied(db: &mut PgConnection) -> sqlx::Result<Vec<Applied>> {
         return Ok(Vec::new());
     }
     sqlx::query_as("select version, checksum from _sqlx_migrations order by version").fetch_all(db).await
-}
-
-/// Returns the newest applied migration that older processes cannot run on. Formats before 0040 do not record it.
-pub async fn find_newest_stop(db: &mut PgConnection) -> sqlx::Result<Option<i64>> {
-    if !has_table(db, "schema_stop").await? {
-        return Ok(None);
-    }
-    sqlx::query_scalar("select migration from schema_stop").fetch_optional(db).await
 }
 
 /// Returns the seconds since the newest backup, if one is recorded.

@@ -1,6 +1,6 @@
-//! What migrating would do, and what stands in its way.
+//! What migrating would do, and what stands in its way. A process runs only on a database of its own format.
 
-use db::schema::{Applied, Process, STOPS};
+use db::schema::{Applied, Process};
 use db::{MIGRATIONS, schema};
 use sqlx::PgConnection;
 use sqlx::migrate::Migration;
@@ -9,19 +9,17 @@ use sqlx::migrate::Migration;
 #[derive(Debug)]
 pub struct Plan {
     applied: Vec<Applied>,
-    /// The newest applied migration that older processes cannot run on.
-    newest_stop: Option<i64>,
-    /// Connected processes that cannot run on a missing migration.
+    /// The connected processes of earlier formats, if a migration is missing.
     older: Vec<Process>,
 }
 
 impl Plan {
     /// Reads the state of the schema, and changes nothing.
     pub async fn read(db: &mut PgConnection) -> sqlx::Result<Self> {
-        let mut plan = Self { applied: schema::list_applied(db).await?, newest_stop: schema::find_newest_stop(db).await?, older: vec![] };
-        if let Some(stop) = plan.last_missing_stop() {
+        let mut plan = Self { applied: schema::list_applied(db).await?, older: vec![] };
+        if plan.format().is_some() && plan.missing().next().is_some() {
             plan.older = schema::list_processes(db).await?;
-            plan.older.retain(|process| release_of(process).is_none_or(|(_, format)| format < stop));
+            plan.older.retain(|process| release_of(process).is_none_or(|(_, format)| format < newest_known()));
         }
         Ok(plan)
     }
@@ -36,21 +34,15 @@ impl Plan {
         self.applied.last().map(|applied| applied.version)
     }
 
-    fn last_missing_stop(&self) -> Option<i64> {
-        self.format().and_then(|_| self.missing().map(|migration| migration.version).filter(|version| STOPS.contains(version)).last())
-    }
-
     /// Describes the schema in one line.
     pub fn summary(&self) -> String {
         let (ours, count) = (newest_known(), self.missing().count());
         let Some(format) = self.format() else { return format!("The database is empty; the first start creates format {ours:04}.") };
         let migrations = if count == 1 { "1 migration leads".to_owned() } else { format!("{count} migrations lead") };
-        let state = match (count, self.last_missing_stop()) {
-            (0, _) if self.problem().is_some() => "this version cannot run on it".to_owned(),
-            (0, _) if format > ours => format!("this version has format {ours:04} and can run on it"),
-            (0, _) => "there is nothing to migrate".to_owned(),
-            (_, None) => format!("{migrations} to {ours:04}, and older processes can keep running"),
-            (_, Some(_)) => format!("{migrations} to {ours:04}, and all older processes must stop first"),
+        let state = match count {
+            0 if self.problem().is_some() => "this version cannot run on it".to_owned(),
+            0 => "there is nothing to migrate".to_owned(),
+            _ => format!("{migrations} to {ours:04}, and all older processes must stop first"),
         };
         format!("The database has format {format:04}; {state}.")
     }
@@ -58,9 +50,9 @@ impl Plan {
     /// Explains why this binary cannot use the database, if it cannot.
     pub fn problem(&self) -> Option<String> {
         let ours = newest_known();
-        if let Some(stop) = self.newest_stop.filter(|stop| *stop > ours) {
+        if let Some(format) = self.format().filter(|format| *format > ours) {
             return Some(format!(
-                "The database was upgraded by a newer Quorum: it needs format {stop:04} or later, and Quorum {} has format {ours:04}. \
+                "The database was upgraded by a newer Quorum: it has format {format:04}, and Quorum {} has format {ours:04}. \
                  Install the newer version, or restore a backup from before the upgrade.",
                 env!("CARGO_PKG_VERSION")
             ));
@@ -78,14 +70,17 @@ impl Plan {
 
     /// Names the processes that must stop before migrating, if there are any.
     pub fn still_running(&self) -> Option<String> {
-        let stop = self.last_missing_stop().filter(|_| !self.older.is_empty())?;
+        if self.older.is_empty() {
+            return None;
+        }
         let sentences = self.older.iter().map(|process| {
             let version = release_of(process).map_or("(an earlier release)", |(version, _)| version);
             format!("Quorum {version} still runs at {}. ", process.address.as_deref().unwrap_or("a local or hidden address"))
         });
         Some(format!(
-            "{}It cannot run on migration {stop:04}. Stop all processes, then start the new version.",
-            sentences.collect::<String>()
+            "{}It cannot run on format {:04}. Stop all processes, then start the new version.",
+            sentences.collect::<String>(),
+            newest_known()
         ))
     }
 }

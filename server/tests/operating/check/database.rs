@@ -130,9 +130,8 @@ async fn check_leaves_an_empty_database_empty(db: PgPool) {
 
 #[testkit::test(slow)]
 async fn check_names_a_schema_that_is_too_new(db: PgPool) {
-    execute(&db, "insert into _sqlx_migrations values (9000, 'later', now(), true, '', 0)").await;
     Report::of(&mut check(&url_of(&db))).await.says("ok schema", &[]);
-    execute(&db, "update schema_stop set migration = 9000").await;
+    execute(&db, "insert into _sqlx_migrations values (9000, 'later', now(), true, '', 0)").await;
     Report::of(&mut check(&url_of(&db))).await.says("wrong schema", &["9000"]);
 }
 
