@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs the long versions of the randomised tests with random seeds: `make prove`. TIMES=10 runs them ten times as long, and ONLY=kills runs one.
+# Runs the randomised tests with random seeds, in about 90 minutes on two cores: `make prove`. ONLY=kills runs one proof.
+# TIMES=10 runs them ten times as long, and adds the proofs that are exhaustive, or that install or build things.
 # A failure prints the command that reproduces it. Prints "N passed, N failed".
 # CORPUS_DESIGNS and CORPUS_TRACES name folders of outside designs and editing traces, which CONTRIBUTING.md describes.
 # QUORUM_BINARY names a release to prove. A count that is already set, such as QUORUM_KILLS=10, is kept.
@@ -13,7 +14,7 @@ export DATABASE_URL
 trap 'bash make/database.sh drop prove' EXIT
 logs=target/prove-logs
 rm -rf "$logs" && mkdir -p "$logs"
-passed=0 failed=0 left_out=()
+passed=0 failed=0 left_out=() sizeless=()
 optimised=(--release --features server/jemalloc)
 # The tests then only drive the release, and optimising them would take as long as building it again.
 [ -z "${QUORUM_BINARY:-}" ] || optimised=()
@@ -41,6 +42,11 @@ prove() {
     fi
 }
 
+# Runs a proof that has no size, if it is named or the run is a long one: long NAME COMMAND…
+long() {
+    if [ -n "$only" ] || [ "$times" != 1 ]; then prove "$@"; else sizeless+=("$1"); fi
+}
+
 # Runs a randomised server test: random COUNT_VARIABLE COUNT TEST_PROGRAM TEST_NAME
 random() {
     rust "$1=${!1:-$(($2 * times))}" QUORUM_SEED="$((RANDOM * 32768 + RANDOM))" ONLY="$4" -- "${optimised[@]}" --test "$3"
@@ -52,24 +58,24 @@ corpus() {
     shift 2
     if [ -n "${!variable:-}" ]; then
         # Tests run in their package's folder, so the path must be absolute.
-        prove "$name" rust "$variable=$(realpath -m "${!variable}")" ONLY= SUITE="make prove ONLY=$name" -- "${optimised[@]}" "$@"
+        long "$name" rust "$variable=$(realpath -m "${!variable}")" ONLY= SUITE="make prove ONLY=$name" -- "${optimised[@]}" "$@"
     elif [ "$only" = "$name" ]; then
         fail "$variable names no folder. CONTRIBUTING.md says what belongs in it."
-    elif [ -z "$only" ]; then
+    elif [ -z "$only" ] && [ "$times" != 1 ]; then
         left_out+=("$name did not run, because $variable names no folder.")
     fi
 }
 
 # Runs the property tests of pure code with many cases: properties SEED
 properties() {
-    local cases=(PROPTEST_CASES="${PROPTEST_CASES:-$((5000 * times))}" PROPTEST_RNG_SEED="$1")
+    local cases=(PROPTEST_CASES="${PROPTEST_CASES:-$((500 * times))}" PROPTEST_RNG_SEED="$1")
     rust "${cases[@]}" ONLY= -- --release --workspace --exclude={app,service,server,quorum-client,testkit,wasm-parts} --lib --test={render,renaming} &&
         rust "${cases[@]}" ONLY=pagination::cursors:: -- "${optimised[@]}" --test service &&
         rust "${cases[@]}" ONLY=people::identifiers:: -- "${optimised[@]}" --test service
 }
 
 # Edits texts at random, and compares them with what the server renders.
-as_typed() { native build --quiet --example html && SESSIONS=$((2000 * times)) SEED=$((RANDOM * 32768)) npm test --prefix app/editor -- as-typed; }
+as_typed() { native build --quiet --example html && SESSIONS=$((500 * times)) SEED=$((RANDOM * 32768)) npm test --prefix app/editor -- as-typed; }
 
 # `make operations` tries the binary of `make test`, unless it is given another.
 operations() { { [ -n "${QUORUM_BINARY:-}" ] || { build_server --quiet && start_site && wait_for_site; }; } && make operations ONLY= QUORUM="${QUORUM_BINARY:-}"; }
@@ -103,52 +109,54 @@ install_client() {
 }
 
 prove kills random QUORUM_KILLS 50 server survives_every_kill
-prove outages random QUORUM_OUTAGES 20 server every_outage
-prove deploys random QUORUM_DEPLOYS 20 server replaced_one_by_one
-prove freezes random QUORUM_FREEZES 4 server a_frozen_process
-prove buses random QUORUM_BUSES 10 server a_bus_that_loses
-prove frames random QUORUM_FRAMES 2000000 server malformed_frames_at
-prove parallel random QUORUM_PARALLEL 300 service no_merge_removes_an_accepted
-prove histories random QUORUM_HISTORIES 10000 server random_history
-prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
-prove answers random QUORUM_ANSWERS 30 service each_comment_comes_back_with_its_own_fix
-prove lives random QUORUM_LIVES 60 service every_place_agrees_on_where_a_design_stands
-prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
-prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
-prove yjs random QUORUM_CASES 100000 server rooms::differential::
+prove outages random QUORUM_OUTAGES 10 server every_outage
+prove deploys random QUORUM_DEPLOYS 10 server replaced_one_by_one
+prove freezes random QUORUM_FREEZES 2 server a_frozen_process
+prove buses random QUORUM_BUSES 5 server a_bus_that_loses
+prove frames random QUORUM_FRAMES 200000 server malformed_frames_at
+prove parallel random QUORUM_PARALLEL 40 service no_merge_removes_an_accepted
+prove histories random QUORUM_HISTORIES 1000 server random_history
+prove threads random QUORUM_TEXTS 200 service whatever_is_done_to_a_text
+prove answers random QUORUM_ANSWERS 10 service each_comment_comes_back_with_its_own_fix
+prove lives random QUORUM_LIVES 10 service every_place_agrees_on_where_a_design_stands
+prove steps random QUORUM_REVIEWS 10 service somebody_always_has_a_next_step
+prove checkouts random QUORUM_CHECKOUTS 40 server no_words_vanish_from_a_checkout
+prove yjs random QUORUM_CASES 10000 server rooms::differential::
 prove properties properties "$RANDOM"
-prove sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
-prove writes rust ONLY= SUITE="make prove ONLY=writes" -- --test server
-prove suggestions env SESSIONS="$((1500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions
+prove suggestions env SESSIONS="$((500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions
 prove as-typed as_typed
-prove fuzz bash make/fuzz.sh "$((60 * times))"
-prove slowest cargo run --release -p architecture --example slowest -- "$((600 * times))"
+prove fuzz bash make/fuzz.sh "$((20 * times))"
+prove slowest cargo run --release -p architecture --example slowest -- "$((120 * times))"
+prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((6 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
+prove restructuring env QUORUM_GAMES="${QUORUM_GAMES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=restructuring TIMES=1
+prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((2 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
+
+long sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
+long writes rust ONLY= SUITE="make prove ONLY=writes" -- --test server
 corpus traces CORPUS_TRACES --test server
 corpus designs CORPUS_DESIGNS --test render --test service
 [ -z "${CORPUS_DESIGNS:-}" ] || [ "${only:-prettier}" != prettier ] || bash make/tools.sh prettier
 corpus prettier CORPUS_DESIGNS --test service
-prove released released
-prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
-prove restructuring env QUORUM_GAMES="${QUORUM_GAMES:-$((30 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=restructuring TIMES=1
-prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((20 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
-prove operations operations
-prove newcomer bash make/newcomers/debian.sh
-prove docker bash make/newcomers/docker.sh
-prove postgres-18 on_postgres 18
-prove glewlwyd bash make/providers/glewlwyd.sh
-prove gitea bash make/code-hosts/run.sh gitea
-prove github bash make/code-hosts/run.sh github
-prove gate-jobs bash make/code-hosts/run.sh jobs
-prove silence rust ONLY= SUITE="make prove ONLY=silence" -- "${optimised[@]}" --test server
-prove audit node --test make/checks/audit.test.mjs
-prove schemathesis contract schemathesis
-prove conformance contract conformance
-prove install install_client
-prove engines make engines TIMES="$times"
-prove pages env QUORUM_PAGES=all make browser ONLY= TIMES=1
-prove browser make browser ONLY= TIMES="$times" LOAD=1
+long released released
+long operations operations
+long newcomer bash make/newcomers/debian.sh
+long docker bash make/newcomers/docker.sh
+long postgres-18 on_postgres 18
+long glewlwyd bash make/providers/glewlwyd.sh
+long gitea bash make/code-hosts/run.sh gitea
+long github bash make/code-hosts/run.sh github
+long gate-jobs bash make/code-hosts/run.sh jobs
+long silence rust ONLY= SUITE="make prove ONLY=silence" -- "${optimised[@]}" --test server
+long audit node --test make/checks/audit.test.mjs
+long schemathesis contract schemathesis
+long conformance contract conformance
+long install install_client
+long engines make engines TIMES=1
+long pages env QUORUM_PAGES=all make browser ONLY= TIMES=1
+long browser make browser ONLY= TIMES=1 LOAD=1
 
 [ $((passed + failed)) -gt 0 ] || fail "No check is named '$only'. CONTRIBUTING.md lists the names."
 [ ${#left_out[@]} = 0 ] || printf '%s\n' "${left_out[@]}"
+[ ${#sizeless[@]} = 0 ] || echo "Left to ONLY=NAME or TIMES=10: ${sizeless[*]}"
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

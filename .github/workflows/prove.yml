@@ -1,4 +1,4 @@
-# Runs the checks of `make prove` every week, and on request. Each has a job of its own, because GitHub ends a job after six hours.
+# Runs the long versions of all proofs every week, and on request. Each has a job of its own, because GitHub ends a job after six hours.
 name: prove
 
 on:
@@ -21,7 +21,7 @@ jobs:
       # Without the checks that need an outside corpus, and without those that start containers. `operations` runs for each release.
       - id: list
         run: |
-          checks=$(awk '/^prove / && $2 !~ /^(operations|newcomer|docker)$/ { print $2 }' make/prove.sh | jq --raw-input . | jq --compact-output --slurp .)
+          checks=$(awk '/^(prove|long) / && $2 !~ /^(operations|newcomer|docker)$/ { print $2 }' make/prove.sh | jq --raw-input . | jq --compact-output --slurp .)
           echo "checks=$checks" >>"$GITHUB_OUTPUT"
 
   prove:
@@ -48,7 +48,7 @@ jobs:
       - uses: ./.github/actions/toolchain
       - if: matrix.check == 'audit'
         run: cargo install --locked cargo-deny
-      - run: make prove ONLY="$CHECK"
+      - run: make prove ONLY="$CHECK" TIMES=10
         env:
           CHECK: ${{ matrix.check }}
       - name: Keep the logs and the screenshots of failures

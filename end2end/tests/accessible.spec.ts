@@ -21,7 +21,7 @@ type Step = (page: Page) => Promise<void>
 /** A path, and the steps after each of which it is checked. They share one page load, and dialogs and popovers are closed between them. */
 type PageCase = [path: string, ...steps: Step[]]
 
-/** Pages that are in a list already, with other data or another query. Only `make prove` checks them. */
+/** Pages that are in a list already, with other data or another query. Only `make prove ONLY=pages` checks them. */
 const variants = (...cases: PageCase[]): PageCase[] => EVERY_VARIANT ? cases : []
 
 const D = '/teams/sample/designs'

@@ -24,7 +24,7 @@ const ACCEPTED = `${EDITS.reduce((text, edit) => text.replace(edit.old, edit.new
   .replace('May', 'the autumn')
 
 for (const [door, connect] of Object.entries({ 'the command line': commandLine, MCP: mcp, 'a generated client': generated })) {
-  // `make prove` also runs this file with an installed client, which the command line's round must use.
+  // `make prove ONLY=install` also runs this file with an installed client, which the command line's round must use.
   const tag = connect === commandLine ? [] : ['@prove']
   test(`an agent finishes a round of review by ${door}`, { tag }, async ({ team, quorum }) => {
     const [ann, { page: rita, email }, { page: cy }] = [team.addMember('Ann'), await team.signInAs('Rita'), await team.signInAs('Cy')]

@@ -1,6 +1,6 @@
 # What the proofs of the README's ways in share: a store for containers, and base images that are made here and need no registry.
 source "$(dirname "${BASH_SOURCE[0]}")/../lib.sh"
-[ "$(id -u)" = 0 ] || fail "This starts containers, so it needs root on a Debian machine: sudo --preserve-env=PATH,HOME make prove"
+[ "$(id -u)" = 0 ] || fail "This starts containers, so it needs root on a Debian machine: sudo --preserve-env=PATH,HOME make prove ONLY=NAME"
 bash make/needs.sh site
 bash make/tools.sh newcomers
 

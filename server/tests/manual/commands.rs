@@ -80,7 +80,7 @@ fn unknown_for_make(arguments: &[String]) -> Option<&String> {
     let (makefile, proofs) = (read("Makefile"), read("make/prove.sh"));
     arguments.iter().find(|word| match word.split_once('=') {
         Some(("ONLY", name)) if arguments[0] == "prove" && name.starts_with(char::is_lowercase) => {
-            !["prove", "corpus"].iter().any(|kind| proofs.contains(&format!("\n{kind} {name} ")))
+            !["prove", "long", "corpus"].iter().any(|kind| proofs.contains(&format!("\n{kind} {name} ")))
         }
         Some((variable, _)) => !makefile.contains(&format!("$({variable})")),
         None => word.starts_with(char::is_lowercase) && !makefile.contains(&format!("\n{word}:")),
