@@ -14,9 +14,14 @@ use model::theme::Theme;
 use send_wrapper::SendWrapper;
 use serde::de::DeserializeOwned;
 
+use crate::editor;
+
 /// `app/editor/src/base/net/proxy-limit.ts` has the same words.
 pub const PROXY_LIMIT: &str = "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size \
                                of requests (in nginx: client_max_body_size).";
+
+/// Names the page's build in a request, and the server's in a response.
+pub const BUILD_HEADER: &str = "quorum-build";
 
 pub(crate) const JSON: &str = "application/json";
 
@@ -79,8 +84,10 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T> {
 /// Returns the body of a successful response, or the decoded error.
 pub(crate) async fn post(address: &str, kind: &str, body: String) -> Result<Vec<u8>> {
     let lost = |_| AppError::Connection("Quorum could not be reached. Check your connection and try again.".into());
-    let request = Request::post(&with_actor(address)).header("Accept", JSON).header("Content-Type", kind);
+    let request =
+        Request::post(&with_actor(address)).header("Accept", JSON).header("Content-Type", kind).header(BUILD_HEADER, &editor::page_build());
     let answer = request.body(body).map_err(lost)?.send().await.map_err(lost)?;
+    editor::compare_builds(answer.headers().get(BUILD_HEADER));
     let bytes = answer.binary().await.map_err(lost)?;
     if answer.ok() { Ok(bytes) } else { Err(decode_error(&bytes, answer.status())) }
 }

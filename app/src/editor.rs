@@ -215,6 +215,14 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = wakeOnUse)]
     pub fn wake_on_use(element: &web_sys::Element, wake: JsValue);
 
+    /// Returns the name of the build that this page belongs to.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = pageBuild)]
+    pub fn page_build() -> String;
+
+    /// Asks for a reload if the server has another build.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = compareBuilds)]
+    pub fn compare_builds(server_build: Option<String>);
+
     /// Stores a field's draft on the device. An empty text deletes it.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
     pub fn keep_field(field: &str, text: &str);

@@ -41,7 +41,6 @@ struct HintFields {
 }
 
 impl PageHint {
-    /// Returns `None` for a hint from a newer server that this page does not know.
     fn decode(json: &str) -> Option<Self> {
         let HintFields { noun, id, team } = serde_json::from_slice(json.as_bytes()).ok()?;
         Some(match noun.as_str() {

@@ -38,6 +38,11 @@ pub const EDITOR: &str = "editor";
 pub const READER: &str = "reader";
 
 impl Assets {
+    /// Returns the name of this build of the pages. It changes with any of their code, because each of the two files names what it loads.
+    pub fn build(&self) -> String {
+        format!("{} {}", self.wasm, self.frame)
+    }
+
     /// Returns the `Link` headers for what every page needs for its first paint, so that the browser requests it with the first bytes
     /// instead of after reading a long page. The wasm is left out because it must not load before the editor's scripts.
     pub fn common_links(&self) -> [String; 3] {
@@ -71,13 +76,14 @@ impl Assets {
 /// Module scripts run in document order, so `window.quorum` exists before the application starts.
 pub fn shell(options: LeptosOptions, assets: Assets) -> impl IntoView {
     let theme = use_context::<Arc<dyn RequestContext>>().and_then(|request_context| request_context.theme());
+    let build = assets.build();
     let icons = format!("/pkg/{}", assets.icons);
     provide_context(Sprite(icons.clone()));
     // The module's script imports this one, which the browser would otherwise learn a round trip later.
     let part_loader = format!("/pkg/{}.js", assets.wasm.replacen("app", "parts", 1));
     view! {
         <!DOCTYPE html>
-        <html lang="en" data-theme=theme.map(Theme::as_str) data-as=backend::acting() data-icons=icons>
+        <html lang="en" data-build=build data-theme=theme.map(Theme::as_str) data-as=backend::acting() data-icons=icons>
             <head>
                 <meta charset="utf-8"/>
                 <meta name="viewport" content="width=device-width, initial-scale=1"/>

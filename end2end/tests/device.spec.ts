@@ -222,7 +222,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await expect(page.getByText('Nothing on this device yet')).toBeVisible()
 })
 
-test('a new release appears immediately, old pages keep working, and their files are removed once they close', { tag: '@prove' }, async ({ servers }) => {
+test('a new release appears immediately, and the files of old pages stay until those close', { tag: '@prove' }, async ({ servers }) => {
   const { server, gateway } = await servers.startBehindGateway()
   const context = await servers.newContext({ baseURL: gateway.url, serviceWorkers: 'allow' })
   server.createAccount('ann@example.org', 'Ann')

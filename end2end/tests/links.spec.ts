@@ -197,13 +197,9 @@ test('a link reveals nothing about a design that you cannot read', async ({ team
   await ann.page.locator('.prose').getByRole('link', { name: 'D-1', exact: true }).hover()
   await expect(ann.page.getByRole('tooltip')).toContainText('Reading')
   expect(asked).toEqual([JSON.stringify({ team: team.slug, numbers: [1] })])
-  team.allowErrors(/status of 404/)
-  const answer = await ann.page.evaluate(async (team) => {
-    const answer = await fetch('/rpc/designs/cards', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ team, numbers: [1] }) })
-    return `${answer.status} ${await answer.text()}`
-  }, `${team.slug}-b`)
-  expect(answer).toMatch(/^404 /)
-  expect(answer).not.toContain('Secret')
+  const answer = await ann.page.request.post('/rpc/designs/cards', { headers: { origin: team.url }, data: { team: `${team.slug}-b`, numbers: [1] } })
+  expect(answer.status()).toBe(404)
+  expect(await answer.text()).not.toContain('Secret')
 })
 
 test('a design lists the designs that mention it', async ({ team }) => {

@@ -18,6 +18,7 @@ pub mod mcp;
 pub mod metrics;
 pub mod offline;
 pub mod operations;
+mod page_build;
 pub mod pages;
 pub mod pictures;
 pub mod plain;

@@ -12,7 +12,7 @@ use super::error::not_found;
 use super::security::page_policy;
 use super::state::AppState;
 
-/// Built by `make/site/offline.mjs`, with a placeholder for the nonce.
+/// Built by `make/site/offline.mjs`, with placeholders for the nonce and the build.
 const TEMPLATE: &str = "pkg/offline.html";
 
 pub fn routes() -> Router<AppState> {
@@ -26,5 +26,5 @@ async fn page(State(state): State<AppState>, request: Request) -> Response {
         (CONTENT_TYPE, http::HeaderValue::from_static("text/html; charset=utf-8")),
         (CONTENT_SECURITY_POLICY, page_policy(&nonce, &state.config)),
     ];
-    (headers, template.replace("{{nonce}}", &nonce)).into_response()
+    (headers, template.replace("{{nonce}}", &nonce).replace("{{build}}", &state.config.assets.build())).into_response()
 }

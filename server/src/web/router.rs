@@ -12,8 +12,8 @@ use tower_http::trace::TraceLayer;
 
 use super::state::AppState;
 use super::{
-    assets, body, closed, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc,
-    security, session, shared, sockets, trace, turns, unsubscribe, writes,
+    assets, body, closed, company_sign_in, error, export, health, help, hooks, mcp, offline, page_build, pages, pictures, request_context,
+    rest, rpc, security, session, shared, sockets, trace, turns, unsubscribe, writes,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
@@ -40,6 +40,7 @@ fn session_routes(state: &AppState) -> Router<AppState> {
             ServiceBuilder::new()
                 .layer(from_fn(turns::share_while_compressing))
                 .layer(compression())
+                .layer(with(state.clone(), page_build::refuse_others))
                 .layer(with(state.clone(), rest::negotiate::markdown))
                 .layer(with(state.clone(), session::fix_cookie_removal))
                 .layer(session::layer(state))

@@ -45,6 +45,32 @@ async fn unreadable_input_is_refused_with_its_cause(db: PgPool) {
 }
 
 #[testkit::test]
+async fn a_script_of_another_build_can_only_save_typed_words(db: PgPool) {
+    let (_server, ada) = with_design(db).await;
+    let page = ada.browser.get("/teams/payments").await.text;
+    let build = page.split("data-build=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("the page's build");
+    let post = async |operation: &str, header: (&str, &str), body| {
+        TestResponse::send(ada.browser.request(Method::POST, &format!("/rpc/{operation}")).header(header.0, header.1).json(&body)).await
+    };
+    let label = json!({ "team": "payments", "number": 1, "labels": ["pci"] });
+    let labels = async || ada.rpc("designs/get", &DESIGN).await.json::<DesignPage>().labels;
+
+    for other in [("quorum-build", "another"), ("sec-fetch-dest", "empty")] {
+        for operation in ["designs/labels", "designs/removed_since"] {
+            let refused = post(operation, other, label.clone()).await;
+            assert!(matches!(refused.error(), AppError::Unavailable(words) if words.contains("Reload")), "{operation}");
+            assert_eq!(refused.header("quorum-build"), build);
+        }
+        post("fields/keep", other, json!({ "team": "payments", "field": "reply", "text": other.0 })).await.assert_ok();
+        let drafts: Vec<(String, String)> = ada.rpc("fields/list", &DESIGN[..1]).await.json();
+        assert_eq!(drafts, [("reply".to_owned(), other.0.to_owned())]);
+    }
+    assert!(labels().await.is_empty());
+    post("designs/labels", ("quorum-build", build), label).await.assert_ok();
+    assert_eq!(labels().await, ["pci"]);
+}
+
+#[testkit::test]
 async fn a_form_without_scripts_returns_to_its_page_which_shows_the_error(db: PgPool) {
     let (server, ada) = with_design(db).await;
     let submit = async |from: &str, name: &str| {

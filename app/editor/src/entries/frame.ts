@@ -17,6 +17,7 @@ import { installFocusRecovery } from "../base/viewport/focus-recovery.ts";
 import { installPointerCapture } from "../features/page/pointer-capture.ts";
 import { recall, remember } from "../features/page/memory.ts";
 import { pasteList } from "../features/page/paste-list.ts";
+import { compareBuilds, pageBuild } from "../base/net/build.ts";
 import { loadNow, whenLoaded } from "../base/net/chunks.ts";
 import { listen } from "../base/net/events.ts";
 import { holdRequestsDuringRenewal } from "../base/net/session-renewal.ts";
@@ -43,6 +44,7 @@ import { takeSetUpCode } from "../features/page/signing-in/set-up-code.ts";
 import { keepFragmentThroughSignIn } from "../features/page/signing-in/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "../features/page/template-fields.ts";
 import { isTyping, trackTyping } from "../base/dom/typing.ts";
+import { noteDraftStored, trackTypedFields } from "../base/dom/unstored-words.ts";
 import { closeMenusOnChoice } from "../features/page/menus.ts";
 import { keepFormsInView, trackListScrolling } from "../base/viewport/cards.ts";
 import { openDialog } from "../base/viewport/dialogs.ts";
@@ -130,6 +132,8 @@ const quorum = {
   isTyping,
   margin: margin as MarginHandle,
   wakeOnUse,
+  pageBuild,
+  compareBuilds,
   /** For the parts of the WebAssembly module (`make/site/parts.js`). */
   whenLoaded,
   /** Subscribes to server change hints until closed. */
@@ -161,6 +165,7 @@ const quorum = {
   /** Saves a field's draft for the current team. An empty text deletes it. */
   keepField(field: string, text: string, path?: string): void {
     drafts.save({ team: currentTeam(path) ?? "", field, text }, document.querySelector(".review-bar[data-restricted]") !== null);
+    noteDraftStored();
   },
   /** Returns a field's draft, or null. */
   keptField(field: string, path?: string): Promise<string | null> {
@@ -239,6 +244,7 @@ takeSetUpCode();
 holdRequestsDuringRenewal();
 shieldComposition();
 trackTyping();
+trackTypedFields();
 syncThemeAcrossTabs();
 onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as SignedInUser).account));
 localiseTimes();

@@ -2,6 +2,7 @@
 import type { Variants } from "../contract/variants.ts";
 import type { AppError, Operations } from "../contract/generated.ts";
 import { withActor } from "./acting.ts";
+import { BUILD_HEADER, compareBuilds, pageBuild } from "./build.ts";
 import { reportProxyLimit } from "./proxy-limit.ts";
 
 /** The failure causes that matter to the user. */
@@ -45,10 +46,11 @@ export const toForm = <Fields extends Record<string, string>>(fields: Fields): F
  */
 export async function rpc<Name extends Operation>(name: Name, params: Input<Name> | Form<Input<Name>>, signal?: AbortSignal, keepalive = false, account?: string): Promise<Output<Name>> {
   const form = params instanceof URLSearchParams;
-  const headers = { accept: "application/json", "content-type": form ? "application/x-www-form-urlencoded" : "application/json" };
+  const headers = { accept: "application/json", "content-type": form ? "application/x-www-form-urlencoded" : "application/json", [BUILD_HEADER]: pageBuild() };
   let response: Response;
   try {
     response = await fetch(withActor(`/rpc/${name}`, account), { method: "POST", headers, body: form ? params : JSON.stringify(params), signal: signal ?? null, keepalive });
+    compareBuilds(response.headers.get(BUILD_HEADER));
     if (response.ok) return (await response.json()) as Output<Name>;
   } catch (error) {
     if (signal?.aborted) throw error;

@@ -17,7 +17,7 @@ export function offerSignIn(onSignedIn: () => void): void {
   setAttrs(link, { href: "/sign-in", target: "_blank" });
   const text = createEl("div");
   text.append("You have been signed out. What you typed is still here. ", link);
-  const notice = createEl("div", "notice warning signed-out");
+  const notice = createEl("div", "notice warning over-page");
   notice.setAttribute("role", "alert");
   notice.append(createIcon("triangle-alert"), text);
   // Everything behind an open dialog is inert.
