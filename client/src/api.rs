@@ -1,6 +1,7 @@
 //! Requests to the REST API with a token.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use async_trait::async_trait;
 use bytes::Bytes;
@@ -16,6 +17,7 @@ use crate::{Error, Result};
 
 pub(crate) mod answers;
 pub(crate) mod decisions;
+mod level;
 pub(crate) mod network;
 pub(crate) mod points;
 pub(crate) mod search;
@@ -38,11 +40,13 @@ pub struct Api {
     pub(crate) server: PublicUrl,
     token: String,
     transport: Arc<dyn Transport>,
+    /// Whether a response has shown that the server is new enough.
+    is_level_checked: Arc<AtomicBool>,
 }
 
 impl Api {
     pub fn new(server: PublicUrl, token: String, transport: Arc<dyn Transport>) -> Self {
-        Self { server, token, transport }
+        Self { server, token, transport, is_level_checked: Arc::default() }
     }
 
     pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
@@ -89,7 +93,15 @@ impl Api {
         }
     }
 
+    /// A write waits until a read has shown the server's level. Most commands have read something by then, and need no extra request.
     async fn request(&self, method: Method, path: &str, body: Option<(&str, Bytes)>, key: Option<&str>) -> Result<Bytes> {
+        if !method.is_safe() && !self.is_level_checked.load(Ordering::Relaxed) {
+            self.send(Method::GET, "/me", None, None).await?;
+        }
+        self.send(method, path, body, key).await
+    }
+
+    async fn send(&self, method: Method, path: &str, body: Option<(&str, Bytes)>, key: Option<&str>) -> Result<Bytes> {
         let mut request = Request::builder().method(method).uri(format!("{}/api/v1{path}", self.server));
         request = request.header(AUTHORIZATION, format!("Bearer {}", self.token));
         if let Some((media_type, _)) = &body {
@@ -101,7 +113,9 @@ impl Api {
         let request = request.body(body.map_or_default(|(_, bytes)| bytes));
         let request = request.map_err(|_| Error::usage("The token contains invalid characters. Copy it again."))?;
         let failed = |reason: String| Error::new("unreachable", format!("The request to {} failed: {reason}.", self.server));
-        let (head, body) = self.transport.send(request).await.map_err(failed)?.into_parts();
+        let response = self.transport.send(request).await.map_err(failed)?;
+        self.is_level_checked.fetch_or(level::check(&response)?, Ordering::Relaxed);
+        let (head, body) = response.into_parts();
         if head.status.is_success() {
             return Ok(body);
         }
@@ -130,5 +144,5 @@ fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T> {
 }
 
 pub(crate) fn unexpected() -> Error {
-    Error::new("unexpected", "Unexpected response. Check that this is a Quorum server, and that it is not older than this client.")
+    Error::new("unexpected", "Unexpected response. Check that this is a Quorum server, and that no proxy answers in its place.")
 }

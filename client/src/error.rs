@@ -44,22 +44,9 @@ impl Error {
         self.code == "file" || matches!(self.status, Some(400 | 404 | 409 | 413 | 415 | 422))
     }
 
-    /// Returns whether the token's scope or an older server lacks what was asked for.
-    pub(crate) fn is_unavailable(&self) -> bool {
-        matches!(self.status, Some(403..=405))
-    }
-
-    /// Only these words tell an unknown address from an unknown design.
-    pub(crate) fn is_unknown_address(&self) -> bool {
-        self.status == Some(404) && self.detail == "There is nothing at this address."
-    }
-
-    /// Becomes `server-too-old` if the server does not have the address.
-    pub(crate) fn or_too_old(self, ability: &str) -> Self {
-        if !self.is_unknown_address() {
-            return self;
-        }
-        Self::new("server-too-old", format!("This server is too old to {ability}. Ask its operator to upgrade it."))
+    /// Returns whether the token's scope or its account's role does not allow what was asked for.
+    pub(crate) fn is_forbidden(&self) -> bool {
+        self.status == Some(403)
     }
 
     /// Returns whether the same request may succeed later, as during a restart of the server.

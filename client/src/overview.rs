@@ -43,7 +43,7 @@ pub struct Lead {
     pub text: String,
     /// Such as `accepted` or `rejected`.
     pub state: String,
-    /// The server's answer. Null if the server is too old.
+    /// The server's answer.
     pub standing: Value,
 }
 
@@ -51,19 +51,12 @@ impl Lead {
     pub async fn load(api: &Api, place: &DesignRef, part: Option<TextName>, revision: Option<u32>) -> Result<Self> {
         // A revision belongs to a proposal, also where only the design is named.
         let part = if revision.is_some() { Some(TextName::Proposal(api.find_proposal(place, part).await?.number)) } else { part };
-        match Overview::load(api, place, part).await {
-            Ok(overview) => Ok(Self {
-                text: format!("{}\n\n{}", decision::overview(&overview, Detail::Brief), decision::text_below(&overview, part, revision)),
-                state: overview.state().into(),
-                standing: json!(overview.standing),
-            }),
-            Err(error) if error.code == "server-too-old" => {
-                let gate = api.design_gate(place, None).await?;
-                let text = format!("D-{} “{}” is {}. {error}\n\nThe text follows.", place.design, gate.title, gate.state());
-                Ok(Self { text, state: gate.state().into(), standing: Value::Null })
-            }
-            Err(error) => Err(error),
-        }
+        let overview = Overview::load(api, place, part).await?;
+        Ok(Self {
+            text: format!("{}\n\n{}", decision::overview(&overview, Detail::Brief), decision::text_below(&overview, part, revision)),
+            state: overview.state().into(),
+            standing: json!(overview.standing),
+        })
     }
 }
 

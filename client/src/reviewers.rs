@@ -24,7 +24,7 @@ struct Candidate {
 /// Returns those whose name or address contains `like`, as Markdown and as JSON.
 pub async fn list(api: &Api, proposal: Uuid, like: Option<&str>) -> Result<(String, Value)> {
     let path = format!("/proposals/{proposal}/candidates?{}", query(&[("like", like)]));
-    let found: WithJson<Candidates> = api.get(&path).await.map_err(|error| error.or_too_old("list reviewers"))?;
+    let found: WithJson<Candidates> = api.get(&path).await?;
     let row = |Candidate { address, name, author }: &Candidate| {
         format!("- {address}: {name}{}", if *author { " (an author, whose approval does not count)" } else { "" })
     };

@@ -55,7 +55,7 @@ fn entry(path: &str, text: &str) -> Entry {
 }
 
 fn plan_rows(entries: &[Entry], may_accept: bool) -> Vec<Row> {
-    let inventory = Inventory { may_accept, taken: vec![TAKEN], attachments: Some(Vec::new()), ..Inventory::default() };
+    let inventory = Inventory { may_accept, taken: vec![TAKEN], ..Inventory::default() };
     let mut rows = plan(entries, &inventory).rows;
     link_files(&mut rows, entries, &inventory, Some("github.com/org/repo"));
     rows

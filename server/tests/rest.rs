@@ -19,6 +19,7 @@ mod laptop;
 mod late_answers;
 mod lists;
 mod memory;
+mod other_releases;
 mod pictures;
 mod problem_details;
 mod problems;

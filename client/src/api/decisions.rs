@@ -1,7 +1,6 @@
 //! What was decided about a design, and about those like it.
 
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 
 use super::answers::{Comment, List, Person, WithJson, state_word};
 use super::{Api, DesignRef, query};
@@ -11,7 +10,6 @@ use crate::name::TextName;
 /// What holds today.
 #[derive(Deserialize)]
 pub struct Standing {
-    /// Missing if the server is too old.
     #[serde(rename = "standing")]
     pub today: Option<Today>,
     pub title: String,
@@ -199,7 +197,7 @@ pub struct PassageEvent {
 
 impl Api {
     pub(crate) async fn standing(&self, place: &DesignRef) -> Result<WithJson<Standing>> {
-        self.get_if_offered(&format!("{}/standing", place.path()), "summarise a design's decisions").await
+        self.get(&format!("{}/standing", place.path())).await
     }
 
     /// Compares the named proposal, or else the one that made the design's text.
@@ -210,7 +208,7 @@ impl Api {
             let all = self.list_proposals(place).await?;
             all.iter().find(|one| one.state == "merged").or(all.first()).ok_or_else(super::unexpected)?.id
         };
-        self.get_if_offered(&format!("/proposals/{id}/related"), "find related designs").await
+        self.get(&format!("/proposals/{id}/related")).await
     }
 
     /// Of a proposal, it returns only the passages that the proposal changes.
@@ -221,11 +219,6 @@ impl Api {
             None => (None, None),
         };
         let parameters = query(&[("version", version.as_deref()), ("proposal", proposal.as_deref()), ("quote", quote)]);
-        self.get_if_offered(&format!("{}/why?{parameters}", place.path()), "show a passage's history").await
-    }
-
-    /// Fails with `server-too-old` if the server does not have the address.
-    async fn get_if_offered<T: DeserializeOwned>(&self, path: &str, ability: &str) -> Result<T> {
-        self.get(path).await.map_err(|error| error.or_too_old(ability))
+        self.get(&format!("{}/why?{parameters}", place.path())).await
     }
 }

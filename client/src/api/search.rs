@@ -48,7 +48,6 @@ pub(crate) enum Matching {
 pub struct Designs {
     pub items: Vec<ListedDesign>,
     pub next: Option<String>,
-    /// Missing if the server is too old to rank.
     pub corrections: Option<Vec<Correction>>,
 }
 
@@ -111,25 +110,15 @@ impl Api {
 
     async fn find_page(&self, team: &str, (words, matching): (&str, Matching), filter: &Filter) -> Result<WithJson<Designs>> {
         let Filter { state, label, mine, after } = filter;
-        let path = |parameter: &str, exact: Option<&str>| {
-            let parameters = [
-                (parameter, Some(words).filter(|words| !words.is_empty())),
-                ("exact", exact),
-                ("state", state.as_deref()),
-                ("label", label.as_deref()),
-                ("mine", mine.then_some("true")),
-                ("after", after.as_deref()),
-            ];
-            format!("/teams/{team}/designs?{}", query(&parameters))
-        };
-        if !words.trim().is_empty() && !matches!(matching, Matching::EveryWord) {
-            // An older server ignores `query`: it lists all designs, or refuses the cursor of its own search.
-            match self.get::<WithJson<Designs>>(&path("query", matches!(matching, Matching::Exact).then_some("true"))).await {
-                Ok(page) if page.corrections.is_none() => {}
-                Err(error) if error.field.as_deref() == Some("after") => {}
-                answer => return answer,
-            }
-        }
-        self.get(&path("search", None)).await
+        let is_ranked = !words.trim().is_empty() && !matches!(matching, Matching::EveryWord);
+        let parameters = [
+            (if is_ranked { "query" } else { "search" }, Some(words).filter(|words| !words.is_empty())),
+            ("exact", (is_ranked && matches!(matching, Matching::Exact)).then_some("true")),
+            ("state", state.as_deref()),
+            ("label", label.as_deref()),
+            ("mine", mine.then_some("true")),
+            ("after", after.as_deref()),
+        ];
+        self.get(&format!("/teams/{team}/designs?{}", query(&parameters))).await
     }
 }

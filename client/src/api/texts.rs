@@ -1,6 +1,6 @@
 //! From a name to its design, its proposal and its text.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::answers::{Design, DesignGate, List, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
 use super::{Api, Start, query};
@@ -67,25 +67,23 @@ impl Api {
         start: &Start,
         key: Option<&str>,
     ) -> Result<NewDesign> {
-        let mut body = json!({ "title": title.unwrap_or_default(), "markdown": text });
-        let mut notices = Vec::new();
-        if start.is_named() || text.is_none() {
-            // An older server would ignore both fields, and has no such list.
-            let templates = self.list_templates(team).await?;
-            let (template, notice) = start.template.as_deref().map(|word| templates.choose(word)).unzip();
-            notices.extend(notice.flatten());
-            let blank = text.is_none().then_some("blank");
-            (body["template"], body["checklist"]) = (json!(template.or(blank)), json!(start.checklist));
-        }
-        if start.restricted {
-            // An older server ignores the field and shows the design to the whole team, so its description is read first.
-            if self.get::<Value>("/openapi.json").await?.pointer("/components/schemas/NewDesign/properties/restricted").is_none() {
-                return Err(Error::new("not-restricted", "This server is too old to create a restricted design. Nothing was sent."));
+        let (template, notice) = match &start.template {
+            Some(word) => {
+                let templates = self.list_templates(team).await?;
+                let (template, notice) = templates.choose(word);
+                (Some(template.to_owned()), notice)
             }
-            body["restricted"] = json!(true);
-        }
+            None => (text.is_none().then(|| "blank".to_owned()), None),
+        };
+        let body = json!({
+            "title": title.unwrap_or_default(),
+            "markdown": text,
+            "template": template,
+            "checklist": start.checklist,
+            "restricted": start.restricted,
+        });
         let mut created: NewDesign = self.create(&format!("/teams/{team}/designs"), body, key).await?;
-        created.warnings.append(&mut notices);
+        created.warnings.extend(notice);
         Ok(created)
     }
 

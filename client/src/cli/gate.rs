@@ -61,10 +61,6 @@ impl Gate {
         let name = self.design()?;
         let api = self.connection.open(None, name.team.as_deref())?;
         let place = api.place(&name).await?;
-        if name.part.is_some() {
-            // An older server would ignore the named text, and pass. It does not have this address either.
-            api.get::<Value>(&place.path()).await?;
-        }
         self.print(json!(api.design_gate(&place, name.part).await?))
     }
 

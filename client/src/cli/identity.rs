@@ -149,16 +149,13 @@ pub async fn load_inventory(api: &Api, team: &str, repository: Option<&str>) -> 
 
 /// Returns the texts that a design's files may descend from, oldest first, and at least one.
 pub async fn load_texts(api: &Api, place: &DesignRef) -> Result<Vec<ExchangedText>> {
-    match api.get::<ExchangedTexts>(&format!("{}/exchanges", place.path())).await {
-        Ok(texts) if !texts.items.is_empty() => Ok(texts.items),
-        // An older server keeps none.
-        Err(error) if error.status != Some(404) => Err(error),
-        _ => {
-            let (text, proposal) = api.find_text(place, None).await?;
-            let (proposal, number) = proposal.map(|proposal| (proposal.id, proposal.number)).unzip();
-            Ok(vec![ExchangedText { text, proposal, number, ..ExchangedText::default() }])
-        }
+    let texts: ExchangedTexts = api.get(&format!("{}/exchanges", place.path())).await?;
+    if !texts.items.is_empty() {
+        return Ok(texts.items);
     }
+    let (text, proposal) = api.find_text(place, None).await?;
+    let (proposal, number) = proposal.map(|proposal| (proposal.id, proposal.number)).unzip();
+    Ok(vec![ExchangedText { text, proposal, number, ..ExchangedText::default() }])
 }
 
 /// Returns a design's own path, and then its other names in a repository.

@@ -87,7 +87,7 @@ pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
 /// `last` is the proposal that the files followed before this push.
 async fn update(api: &Api, checkout: &mut Checkout, mut link: Link, push: &Push, last: Option<ProposalRef>) -> Result<Output> {
     if push.start.restricted {
-        require_restricted(api, &link, "Nothing was sent, because --restricted can only create a design.").await?;
+        require_restricted(api, &link).await?;
     }
     if push.start.is_named() {
         warn("This design exists already, so --template and --checklist change nothing.");
@@ -186,11 +186,6 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
     let changes = Changes { diff: render::unified_diff("", &text), is_new: true, ..Changes::default() };
     let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text.clone());
     link.establish(&checkout.root, &text, &text)?;
-    if push.start.restricted {
-        // During an upgrade, an older process may have taken the request.
-        checkout.remember(&link)?;
-        require_restricted(&api, &link, "The server ignored --restricted, so the whole team can read it.").await?;
-    }
     finish(&api, checkout, link, changes, pictures, push).await
 }
 
@@ -204,14 +199,13 @@ fn check_markers(local: &Files, base: &str, is_forced: bool) -> Result<()> {
     Ok(())
 }
 
-/// `outcome` tells what has become of the files.
-async fn require_restricted(api: &Api, link: &Link, outcome: &str) -> Result<()> {
+async fn require_restricted(api: &Api, link: &Link) -> Result<()> {
     let path = link.place().path();
     if api.get::<Design>(&path).await?.restricted {
         return Ok(());
     }
-    let advice = format!("Restrict it on its page: {}{path}", api.server);
-    Err(Error::new("not-restricted", format!("D-{} is not restricted. {outcome} {advice}", link.design)))
+    let advice = format!("Nothing was sent, because --restricted can only create a design. Restrict it on its page: {}{path}", api.server);
+    Err(Error::new("not-restricted", format!("D-{} is not restricted. {advice}", link.design)))
 }
 
 /// Links files to a design's draft, or to its accepted text.

@@ -1,13 +1,15 @@
 //! The REST API under `/api/v1`, with an OpenAPI document generated from the operations and the few handlers.
 
+use api::rest::{LEVEL, LEVEL_HEADER};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
-use http::StatusCode;
+use http::{HeaderName, HeaderValue, StatusCode};
 pub use pictures::PictureAdded;
 use problem::Problem;
 use serde_json::{Value, json};
 pub(super) use shape::method_and_path;
+use tower_http::set_header::SetResponseHeaderLayer;
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
 use utoipa::{Modify, OpenApi};
 use utoipa_axum::router::OpenApiRouter;
@@ -82,6 +84,7 @@ pub fn routes(state: &AppState) -> Router<AppState> {
         .method_not_allowed_fallback(wrong_method)
         .layer(axum::middleware::from_fn_with_state(state.clone(), idempotency::once))
         .layer(axum::middleware::from_fn(ignored::report))
+        .layer(SetResponseHeaderLayer::overriding(HeaderName::from_static(LEVEL_HEADER), HeaderValue::from(LEVEL)))
 }
 
 async fn wrong_method() -> Response {

@@ -1,14 +1,9 @@
 //! What a program learns about earlier decisions and about changes, by MCP and by the command line.
 
-use axum::Router;
-use axum::extract::Request;
-use axum::response::IntoResponse;
-use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 use sqlx::PgPool;
-use tokio::net::TcpListener;
 
-use crate::common::{TestResponse, mcp};
+use crate::common::mcp;
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
@@ -150,33 +145,4 @@ async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     assert_eq!(related, format!("{row}\n  > Too dear."));
     let none = ask(&world, &laptop, ("related", json!({ "name": "D-2" })), &["related", "D-2"]).await;
     assert_in_order(&none, &["No similar decided design was found.", "search", "in other terms"]);
-}
-
-#[testkit::test(slow)]
-async fn an_older_server_is_searched_and_read_and_says_what_it_lacks(db: PgPool) {
-    let world = World::new(db).await;
-    world.create_design(TEXT).await;
-    world.create_design("# Ledger\n").await;
-    let (browser, token) = (world.server.browser(), world.reader.token.clone());
-    let older = move |request: Request| {
-        let is_new = ["/standing", "/related", "/why"].iter().any(|end| request.uri().path().ends_with(end));
-        let path = if is_new { "/api/v1/unknown".into() } else { request.uri().to_string().replace("query=", "unknown=") };
-        let request = browser.request_without_origin(Method::GET, &path).bearer_auth(&token);
-        async move {
-            let answer = TestResponse::send(request).await;
-            (StatusCode::from_u16(answer.status).unwrap(), answer.text.replace("\"corrections\"", "\"unknown\"")).into_response()
-        }
-    };
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let server = format!("http://{}", listener.local_addr().unwrap());
-    tokio::spawn(async move { axum::serve(listener, Router::new().fallback(older)).await });
-
-    let laptop = Laptop::new(&world).await;
-    let run = async |code, command: &[&str]| laptop.run(code, &[command, &["--server", &server, "--token", "any"]].concat()).await;
-    let found = run(0, &["search", "idempotency"]).await;
-    assert!(found.starts_with("- D-1 ") && !found.contains("D-2"), "{found}");
-    assert_in_order(&run(0, &["show", "D-1"]).await, &[TEXT, "is proposed.", "too old"]);
-    for command in ["decision", "related", "why"] {
-        assert!(run(2, &[command, "D-1"]).await.contains("This server is too old to"), "{command}");
-    }
 }

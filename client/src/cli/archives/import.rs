@@ -81,10 +81,6 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let mut inventory = load_inventory(&api, &import.team, repository.as_deref()).await?;
     source.expect(&inventory, repository.as_deref());
     let mut sender = Sender::new(&api, &import.team, &source);
-    // An older server would ignore the field, and show the designs to everybody.
-    if import.restricted && inventory.restricted.is_none() {
-        return Err(Error::usage("This server is too old to import designs as restricted. Ask its operator to upgrade it."));
-    }
     let entries = source.describe();
     let mut checkout = git.map(|git| Checkout::read(git, &source, &entries)).transpose()?.flatten();
     let mut rows = plan(&sender, &entries, checkout.as_mut(), repository.as_deref(), &mut inventory).await?;

@@ -46,8 +46,8 @@ impl<'a> Sender<'a> {
         let folder = Some(&self.source.scope).filter(is_new);
         if folder.is_some() || !skipped.is_empty() {
             match self.api.post(&format!("/teams/{}/archive/choices", self.team), json!({ "folder": folder, "skipped": skipped })).await {
-                Err(error) if error.is_unavailable() && skipped.is_empty() => {}
-                Err(error) if error.is_unavailable() => warn(&format!("Later runs will not know which files were left out. {error}")),
+                Err(error) if error.is_forbidden() && skipped.is_empty() => {}
+                Err(error) if error.is_forbidden() => warn(&format!("Later runs will not know which files were left out. {error}")),
                 told => told?,
             }
         }

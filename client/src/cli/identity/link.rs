@@ -75,7 +75,7 @@ async fn recognise(api: &Api, team: &str, checkout: &mut Checkout, file: &Path) 
     let site = Site::of(checkout);
     let (name, repository, text) = (site.name(&checkout.relative(file)?), site.repository(), io::read_text(file)?.text);
     let mut inventory = match load_inventory(api, team, repository.as_deref()).await {
-        Err(error) if error.is_unavailable() => return Ok(None),
+        Err(error) if error.is_forbidden() => return Ok(None),
         loaded => loaded?,
     };
     let linked = site.add_links(checkout, api, team, &mut inventory);

@@ -132,7 +132,7 @@ pub async fn publish(api: &Api, checkout: &mut Checkout, link: &mut Link) -> Res
     }
     match api.post::<()>(&format!("{}/exchanges", link.place().path()), body).await {
         Ok(()) => link.published = hash,
-        Err(error) if error.is_unavailable() => {}
+        Err(error) if error.is_forbidden() => {}
         Err(error) => warn(&format!("Other clones may not know that this file is D-{}. {error}", link.design)),
     }
     checkout.remember(link)

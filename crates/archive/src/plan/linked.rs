@@ -13,10 +13,10 @@ use crate::{Action, Entry, Facts, Inventory, LinkedFile, PictureFile, Row, attac
 pub fn link_files(rows: &mut [Row], entries: &[Entry], inventory: &Inventory, project: Option<&str>) {
     let files = Files::new(entries);
     let root = find_root(rows, &files, project);
-    // Nobody reviews an attachment, so only an admin brings one. An older server takes none.
-    let may_attach = inventory.may_accept && inventory.attachments.is_some();
+    // Nobody reviews an attachment, so only an admin brings one.
+    let may_attach = inventory.may_accept;
     let stored: HashMap<_, _> =
-        inventory.attachments.iter().flatten().map(|file| ((file.parent.clone(), file.address.clone()), &file.hash)).collect();
+        inventory.attachments.iter().map(|file| ((file.parent.clone(), file.address.clone()), &file.hash)).collect();
     for row in &mut *rows {
         let Some(facts) = facts_of(&files, row) else { continue };
         let find = |address: &str| {
@@ -52,7 +52,7 @@ pub fn link_files(rows: &mut [Row], entries: &[Entry], inventory: &Inventory, pr
 /// Takes from the texts that the whole team can read each file that a restricted design shows or links to.
 pub fn withhold_attachments(rows: &mut [Row], inventory: &Inventory, restricts_new: bool) {
     let arriving = rows.iter().filter(|row| restricts_new && row.action == Action::Create).map(|row| crate::hash(&row.path));
-    let paths: HashSet<String> = inventory.restricted.iter().flatten().cloned().chain(arriving).collect();
+    let paths: HashSet<String> = inventory.restricted.iter().cloned().chain(arriving).collect();
     let is_restricted = |row: &Row| {
         row.parent.iter().chain([&row.path]).any(|path| paths.contains(&crate::hash(path)))
             || (row.moved && inventory.designs.iter().any(|design| design.restricted && Some(design.number) == row.number))

@@ -77,9 +77,9 @@ impl Service {
             taken: db::sources::list_taken_numbers(&self.db, team).await?,
             designs: designs.into_iter().map(stored_design).collect(),
             files: db::kept_files::list_fingerprints(&self.db, team, account).await?.into_iter().collect(),
-            attachments: Some(self.list_attachments((team, account)).await?),
+            attachments: self.list_attachments((team, account)).await?,
             hidden: db::sources::list_hidden_paths(&self.db, team, account).await?.iter().map(archive::hash).collect(),
-            restricted: Some(db::sources::list_restricted_paths(&self.db, team).await?.iter().map(archive::hash).collect()),
+            restricted: db::sources::list_restricted_paths(&self.db, team).await?.iter().map(archive::hash).collect(),
             skipped: db::sources::choices::list_skipped(&self.db, team).await?,
             folders: db::sources::choices::list_folders(&self.db, team).await?,
         };

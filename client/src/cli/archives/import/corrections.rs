@@ -44,10 +44,8 @@ impl Corrections {
         if named.is_empty() {
             return Ok(Self::default());
         }
-        // The release that brought attachments also brought corrections.
-        if !inventory.may_accept || inventory.attachments.is_none() {
-            let needed = if inventory.may_accept { "a newer server" } else { "an admin's token with the scope “admin”" };
-            warn(&format!("The designs that were imported earlier are not corrected. That needs {needed}."));
+        if !inventory.may_accept {
+            warn("The designs that were imported earlier are not corrected. That needs an admin's token with the scope “admin”.");
             return Ok(Self::default());
         }
         let imported: ImportedDesigns = sender.api.get(&format!("/teams/{}/archive/designs", sender.team)).await?;

@@ -28,7 +28,7 @@ impl Restricted {
         let known = rows.iter().filter(|row| matches!(row.action, Action::Same | Action::Change));
         let here = known.filter(|row| row.number.is_some_and(|number| numbers.contains(&number))).map(|row| &row.path);
         let readable = designs().filter_map(|design| Some(&design.source.as_ref()?.path)).chain(here).map(archive::hash);
-        let listed = inventory.hidden.iter().chain(inventory.restricted.iter().flatten()).cloned();
+        let listed = inventory.hidden.iter().chain(&inventory.restricted).cloned();
         let allowed = allowed.iter().map(|name| decode::path(name)).collect();
         let mut restricted = Self { hashes: listed.chain(readable).collect(), open: Vec::new(), allowed };
         let open = rows.iter().filter(|row| row.action == Action::Same && !restricted.has(&row.path));

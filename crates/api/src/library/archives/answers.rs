@@ -21,18 +21,14 @@ pub struct Inventory {
     pub files: BTreeMap<String, String>,
     /// SHA-256, in hex, of each path that belongs to a design which the caller cannot read.
     pub hidden: Vec<String>,
-    /// The same for each text and each kept file of a restricted design, whoever can read it. Older servers leave it out.
-    #[serde(default)]
-    pub restricted: Option<Vec<String>>,
+    /// The same for each text and each kept file of a restricted design, whoever can read it.
+    pub restricted: Vec<String>,
     /// The same for each file that was left out or unlinked, or whose design was deleted.
-    #[serde(default)]
     pub skipped: Vec<String>,
     /// The folders that an import or a sync has named, each with its last slash.
-    #[serde(default)]
     pub folders: Vec<String>,
-    /// The files that its texts link to. Older servers leave it out.
-    #[serde(default)]
-    pub attachments: Option<Vec<super::StoredAttachment>>,
+    /// The files that its texts link to.
+    pub attachments: Vec<super::StoredAttachment>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -45,7 +41,6 @@ pub struct StoredDesign {
     pub accepted: Option<AcceptedFile>,
     /// Null if it has no file.
     pub source: Option<Source>,
-    #[serde(default)]
     pub ties: Ties,
 }
 
@@ -102,7 +97,6 @@ pub struct Updated {
     /// How many passages of a new proposal conflict with the accepted text.
     pub conflicts: u32,
     /// The number of a proposal that was closed, because the file has undone all of its changes.
-    #[serde(default)]
     pub closed: Option<i32>,
 }
 
@@ -111,7 +105,6 @@ pub struct ExportedFiles {
     /// Several designs may list one picture's path.
     pub items: Vec<ExportedFile>,
     /// The files that texts link to, on the last pages. Several texts may list one.
-    #[serde(default)]
     pub attachments: Vec<super::ExportedAttachment>,
     pub next: Option<String>,
 }

@@ -55,10 +55,8 @@ pub struct ProposalDetails {
     #[schema(value_type = String)]
     pub status: Status,
     /// Whether it is open while its design is superseded or withdrawn. It then asks nothing of anybody, and cannot be merged.
-    #[serde(default)]
     pub paused: bool,
     /// The asked reviewers whose verdict is still awaited. `status` is `ready` once the gate is met, also while there are some.
-    #[serde(default)]
     pub awaited: Vec<PersonRef>,
     /// Who opened it.
     pub by: PersonRef,
@@ -77,7 +75,6 @@ pub struct ProposalDetails {
     /// The newest 200, newest first.
     pub revisions: Vec<RevisionItem>,
     /// The next step, as its page shows it to the token's account. Null once it has ended.
-    #[serde(default)]
     pub next: Option<NextStepItem>,
     /// Its page.
     pub url: String,

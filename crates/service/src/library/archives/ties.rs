@@ -17,7 +17,7 @@ impl Service {
             let name = FileName { repository: row.repository, paths: row.paths };
             let is_secret = |path: &&String| row.restricted && name.may_be_in(repository) && !open.contains(*path);
             let secret: Vec<String> = name.paths.iter().filter(is_secret).map(archive::hash).collect();
-            inventory.restricted.get_or_insert_default().extend(secret.clone());
+            inventory.restricted.extend(secret.clone());
             match designs.get_mut(&row.number) {
                 Some(design) => design.ties.names.push(name),
                 None => inventory.hidden.extend(secret),
