@@ -3,7 +3,7 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use model::decision::{Decision, Decisions, Fate, LeadingDecision};
+use model::decision::{Decision, Decisions, Fate};
 use model::practice::{AnswerChoice, Checklist};
 use model::review::ReviewBoard;
 use model::thread::Thread;
@@ -222,8 +222,6 @@ async fn assert_shows_decisions(url: &str, browser: &Browser) {
     for (team, number, version, beginnings) in decisions {
         let (number, version) = (number.to_string(), version.to_string());
         let design = [("team", team.as_str()), ("number", number.as_str()), ("version", version.as_str())];
-        let leading: Option<LeadingDecision> = browser.rpc("designs/leading_decision", &design[..2]).await.json();
-        assert!(matches!(leading, Some(LeadingDecision::Accepted(_))), "{design:?}");
         let record: Decision = browser.rpc("designs/decision", &design).await.json();
         assert_adds_up(&browser.rpc("designs/standing", &design[..2]).await.json(), &record);
         if record.standing.end.as_ref().is_some_and(|end| end.reason == "Events were lost." && end.by.is_some()) {

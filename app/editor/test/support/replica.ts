@@ -41,7 +41,7 @@ export class Replica {
   constructor(
     private client: number,
     private readonly open: Connect,
-    /** A page of an earlier release, or another program, reports nothing. */
+    /** Another program reports nothing. */
     readonly reports = true,
   ) {
     this.#load(null);

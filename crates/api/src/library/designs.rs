@@ -1,6 +1,6 @@
 //! Designs: listing, searching, creating and changing them.
 
-use model::decision::{Decision, DecisionSummary, LeadingDecision};
+use model::decision::{Decision, DecisionSummary, FollowUp};
 use model::design::{Backlink, DesignCard, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
 use model::ids::{OwnerId, ProposalId};
 use model::lifecycle::Clearance;
@@ -139,14 +139,14 @@ operations! {
         answer: Answer::json::<Self, DecisionRecord>(200, "The decision"),
     };
 
-    /// Returns the decision that a design's page leads with, or `None` while nothing is decided.
+    /// Lists the follow-ups of a design's newest decision, and those of earlier ones that are not done. Earliest date first.
     #[derive(ToSchema)]
-    GetLeadingDecision {
+    ListFollowUps {
         /// The team's slug
         team: String,
         /// 12 for design D-12
         number: i32,
-    } -> Option<LeadingDecision>, rpc: "/rpc/designs/leading_decision", continue_as: true, rest: {
+    } -> Vec<FollowUp>, rest: {
         route: Get("/teams/{slug}/designs/{number}/follow-ups"), id: "list_follow_ups", tag: "decisions",
         summary: "List a design's follow-ups.",
         answer: Answer::json::<Self, FollowUpList>(200, "The follow-ups"),

@@ -7,7 +7,7 @@ mod outcome;
 
 pub use correction::{Correction, corrections_of};
 pub use decisions::{Amendment, Decisions, FirstDecision, Lead, Retirement, Risk, Summary};
-pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
+pub use leading::{FollowUp, Refusal};
 pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;

@@ -24,7 +24,6 @@ use crate::{Error, Handle, Result, Service};
 
 mod correct;
 pub(crate) mod follow_ups;
-mod leading;
 pub(super) mod risks;
 mod standing;
 pub(super) mod summary;

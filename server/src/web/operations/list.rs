@@ -59,7 +59,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::designs::GetDesign>(),
     Entry::of::<api::designs::GetDesignCards>(),
     Entry::of::<api::designs::GetHistory>(),
-    Entry::of::<api::designs::GetLeadingDecision>(),
+    Entry::of::<api::designs::ListFollowUps>(),
     Entry::of::<api::designs::ImportDesign>(),
     Entry::of::<api::designs::GetCarriedNames>(),
     Entry::of::<api::designs::ListBacklinks>(),

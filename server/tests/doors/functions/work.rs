@@ -76,7 +76,6 @@ fn designs_read() -> Vec<Row> {
         function("designs/confirm", Write, "conflict base-moved", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "9")])),
         function("threads/follow_up_people", Write, "shows ada", |ids| form(&[("thread", &ids.thread)])),
         function("threads/change_follow_up", Write, "conflict no-follow-up", |ids| form(&[("thread", &ids.thread)])),
-        function("designs/leading_decision", Read, "shows Kestrels may forget.", cache),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
         function("maps/get", Read, "done", |ids| form(&[("team", &ids.slug), ("component", "")])),
     ]

@@ -76,7 +76,6 @@ pub const WITH_SECRET: &[&str] = &[
     "/rpc/designs/find (by number)",
     "/rpc/designs/get",
     "/rpc/designs/history",
-    "/rpc/designs/leading_decision",
     "/rpc/designs/proposals",
     "/rpc/designs/read",
     "/rpc/designs/standing",

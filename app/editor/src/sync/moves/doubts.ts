@@ -1,6 +1,6 @@
 /**
  * Finds the user's edits that a move may have harmed, where the page cannot be sure how to put them right. Nothing is changed on a guess: the
- * writer is shown both versions. A move has no report if another program or an older page made it, or if the report was lost.
+ * writer is shown both versions. A move has no report if another program made it, or if the report was lost.
  */
 import * as Y from "yjs";
 

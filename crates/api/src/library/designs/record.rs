@@ -1,6 +1,6 @@
 //! The bodies of the REST answers about one design, its history and its decisions. Clients rely on them, so fields may only be added.
 
-use model::decision::{Decision, DecisionSummary, FollowUp, LeadingDecision, OpenRisk, Vote};
+use model::decision::{Decision, DecisionSummary, FollowUp, OpenRisk, Vote};
 use model::decision_log::{LogEntry, Outcome};
 use model::design::{DesignPage, HistoryEntry};
 use model::page::Page;
@@ -245,10 +245,9 @@ pub struct FollowUpList {
     items: Vec<FollowUpItem>,
 }
 
-impl From<Option<LeadingDecision>> for FollowUpList {
-    fn from(decision: Option<LeadingDecision>) -> Self {
-        let Some(LeadingDecision::Accepted(accepted)) = decision else { return Self { items: Vec::new() } };
-        Self { items: all(accepted.follow_ups) }
+impl From<Vec<FollowUp>> for FollowUpList {
+    fn from(follow_ups: Vec<FollowUp>) -> Self {
+        Self { items: all(follow_ups) }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use model::account::Person;
 use model::decision::{OpenRisk, Refusal, ThreadOutcome, Vote};
-use model::ids::{AccountId, DesignId, ThreadId};
+use model::ids::{AccountId, DesignId};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
@@ -112,13 +112,6 @@ pub async fn find_refusal(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Re
         })
     })
     .transpose()
-}
-
-/// Returns those of `threads` that are resolved.
-pub async fn filter_resolved(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<ThreadId>> {
-    let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
-    let found = sqlx::query_scalar!("select id from threads where id = any($1) and resolved_at is not null", &ids).fetch_all(db).await?;
-    Ok(found.into_iter().map(ThreadId).collect())
 }
 
 /// Returns those of `accounts` that exist, with today's names.

@@ -1,4 +1,4 @@
-//! The decision that a design's page leads with.
+//! A decision's follow-ups, and "no" as a decision.
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
@@ -6,47 +6,6 @@ use time::OffsetDateTime;
 use crate::account::Person;
 use crate::ids::ThreadId;
 use crate::proposal::ClosedAs;
-
-/// A design's newest decision.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum LeadingDecision {
-    Accepted(Acceptance),
-    /// Nothing is accepted or open, and a proposal was rejected or deferred.
-    Refused(Refusal),
-}
-
-/// A merge, in short.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Acceptance {
-    pub version: i32,
-    /// The number of the merged proposal, whose page shows the threads.
-    pub proposal: i32,
-    #[serde(with = "time::serde::rfc3339")]
-    pub at: OffsetDateTime,
-    /// What was decided or, if the merge did not say, the proposal's reason. Can be empty.
-    pub summary: String,
-    /// Whose approvals counted.
-    pub approvers: Vec<Person>,
-    pub risks: Vec<AcceptedRisk>,
-    /// This decision's follow-ups, and those of earlier ones that are not done. Earliest date first.
-    pub follow_ups: Vec<FollowUp>,
-    /// Whether the caller may tick off follow-ups.
-    pub can_tick: bool,
-    /// Whether an import accepted it, and no review.
-    pub imported: bool,
-}
-
-/// A point in spite of which a design was accepted.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct AcceptedRisk {
-    pub thread: ThreadId,
-    pub words: String,
-    /// The name of the person who raised it.
-    pub by: String,
-    /// Whether its thread has been resolved since.
-    pub resolved: bool,
-}
 
 /// Something that a person is to do by a date.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

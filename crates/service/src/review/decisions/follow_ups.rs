@@ -1,11 +1,13 @@
-//! Gives an open follow-up another person or date.
+//! Lists a design's follow-ups, and gives an open one another person or date.
 
+use api::designs::ListFollowUps;
 use api::standing::{ChangeFollowUp, ListFollowUpPeople};
 use async_trait::async_trait;
 use bus::Hint;
 use db::decisions::NewFollowUp;
 use db::inbox::Notification;
 use model::account::{Caller, Person};
+use model::decision::FollowUp;
 use model::inbox::{InboxDetail, InboxReason};
 use model::role::Permission;
 
@@ -17,6 +19,15 @@ use crate::{Error, Handle, Result, Service};
 
 /// The options of one menu; a browser gets slow with many more.
 pub(crate) const MAX_PEOPLE: i64 = 2000;
+
+#[async_trait]
+impl Handle<ListFollowUps> for Service {
+    async fn handle(&self, caller: &Caller, ListFollowUps { team, number }: ListFollowUps) -> Result<Vec<FollowUp>> {
+        let (_, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        let current = db::designs::find(&self.db, design).await?.ok_or_else(|| Error::not_found("design"))?;
+        Ok(self.load_follow_ups(design, Some(current.version)).await?)
+    }
+}
 
 #[async_trait]
 impl Handle<ListFollowUpPeople> for Service {

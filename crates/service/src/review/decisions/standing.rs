@@ -95,7 +95,7 @@ impl Service {
     }
 
     /// Names are those of the merge, unless the account has been deleted.
-    pub(super) async fn load_approvers(&self, decision: &DecisionBrief) -> sqlx::Result<Vec<Person>> {
+    async fn load_approvers(&self, decision: &DecisionBrief) -> sqlx::Result<Vec<Person>> {
         self.hide_former(&decision.votes.iter().filter(|vote| vote.counted).map(|vote| vote.by.clone()).collect::<Vec<_>>()).await
     }
 

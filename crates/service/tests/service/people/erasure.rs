@@ -2,7 +2,7 @@
 
 use api::accounts::RenameAccount;
 use api::archives::{ExportFiles, ImportFile, UpdateFromFile};
-use api::designs::{AddOwner, GetDecision, GetHistory, GetLeadingDecision};
+use api::designs::{AddOwner, GetDecision, GetHistory};
 use api::hand_over::{ErasePerson, PlanErasure};
 use api::home::GetHome;
 use api::operator::ReleaseAddress;
@@ -103,9 +103,9 @@ async fn only_decisions_keep_the_name_and_do_not_show_it(db: PgPool) {
     assert_eq!(tables_with(&world.db, "quax").await, ["decisions"]);
     assert_eq!(tables_with(&world.db, EMAIL).await, [""; 0]);
     let decision = record().await.unwrap();
-    let leading = world.service.call(&world.vi, GetLeadingDecision { team: team.clone(), number }).await.unwrap();
+    let standing = world.service.call(&world.vi, GetStanding { team: team.clone(), number }).await.unwrap();
     let history = world.service.call(&world.vi, GetHistory { team: team.clone(), number, after: None }).await.unwrap();
-    let shown = serde_json::to_string(&(&decision, leading, history)).unwrap();
+    let shown = serde_json::to_string(&(&decision, standing, history)).unwrap();
     assert!(!shown.contains("Quax"), "{shown}");
     assert_eq!((decision.votes[0].by.name.as_str(), decision.votes[0].counted), ("former member", true));
     assert_eq!(decision.exchanges.len(), 2, "their threads stay");
@@ -175,7 +175,7 @@ async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mention
         [
             ("decision", json!(service.call(reader, GetDecision { team: team(), number, version: 2 }).await.unwrap())),
             ("import", json!(service.call(reader, GetDecision { team: team(), number, version: 1 }).await.unwrap())),
-            ("leading", json!(service.call(reader, GetLeadingDecision { team: team(), number }).await.unwrap())),
+            ("standing", json!(service.call(reader, GetStanding { team: team(), number }).await.unwrap())),
             ("export", json!(service.call(reader, ExportFiles { team: team(), design: Some(number), after: None }).await.unwrap())),
             ("home", json!(service.call(&world.cy, GetHome { all_teams: false, rows: 0 }).await.unwrap())),
             ("log", json!(db::decision_log::list(&world.db, reader.account, None, None, 9, world.service.clock().now()).await.unwrap())),
@@ -185,7 +185,7 @@ async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mention
         let all = views().await;
         all.into_iter().filter(|(_, view)| view.to_string().to_lowercase().contains("quax")).map(|(name, _)| name).collect::<Vec<_>>()
     };
-    assert_eq!(naming().await, ["decision", "import", "leading", "export", "home", "log"]);
+    assert_eq!(naming().await, ["decision", "import", "standing", "export", "home", "log"]);
     erase(&world, &operator, &quax, EMAIL).await.unwrap();
     assert_eq!(naming().await, [""; 0]);
     assert_eq!(views().await[0].1["why"], "Changed in the file cache.md, by Cy and former member.");

@@ -1,10 +1,11 @@
 //! A decision's summary, what becomes of the open points, and "no" as a decision.
 
-use api::designs::{ArchiveDesign, CreateProposal, DeleteDesign, GetClearance, GetDecision, GetLeadingDecision};
+use api::designs::{ArchiveDesign, CreateProposal, DeleteDesign, GetClearance, GetDecision, ListFollowUps};
 use api::proposals::{CloseProposal, GetMergeChoices, MergeProposal, ReopenProposal};
+use api::standing::GetStanding;
 use api::threads::{EditComment, ListThreads, Reply, ResolveThread};
 use model::account::Caller;
-use model::decision::{Acceptance, Decision, Fate, LeadingDecision, ThreadOutcome};
+use model::decision::{Decision, Decisions, Fate, FollowUp, ThreadOutcome};
 use model::ids::{ProposalId, ThreadId};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
@@ -14,15 +15,12 @@ use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 const SUMMARY: &str = "We write twice. One lost entry costs more than the disk.";
 
-async fn leading(world: &World, who: &Caller) -> Option<LeadingDecision> {
-    world.service.call(who, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap()
+async fn card(world: &World, who: &Caller) -> Decisions {
+    world.service.call(who, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap()
 }
 
-async fn card(world: &World, who: &Caller) -> Acceptance {
-    match leading(world, who).await {
-        Some(LeadingDecision::Accepted(accepted)) => accepted,
-        other => panic!("expected an acceptance, got {other:?}"),
-    }
+async fn follow_ups(world: &World) -> Vec<FollowUp> {
+    world.service.call(&world.vi, ListFollowUps { team: SLUG.into(), number: 1 }).await.unwrap()
 }
 
 async fn record(world: &World) -> Decision {
@@ -58,7 +56,7 @@ async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgP
     let plain = world.start_thread(&world.cy, proposal, "table", Kind::Question).await;
     let nit = world.start_thread(&world.bo, proposal, "entries", Kind::Nit).await;
     world.start_thread(&world.bo, proposal, "Storage", Kind::Praise).await;
-    assert_eq!(leading(&world, &world.vi).await, None);
+    assert!(!card(&world, &world.vi).await.is_decided());
     let choices = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap();
     let offered: Vec<_> = choices.points.iter().map(|point| (point.outcome.thread, point.outcome.fate, point.words.as_str())).collect();
     assert_eq!(offered, [(worded, Fate::Risk, "Why?"), (plain, Fate::Risk, "Why?"), (nit, Fate::Dropped, "Why?")]);
@@ -71,7 +69,8 @@ async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgP
     let sorted = vec![outcome(worded, Fate::Risk, " It doubles the disk "), outcome(nit, Fate::Dropped, "")];
     world.service.call(&world.ada, merge(proposal, sorted)).await.unwrap();
     let shown = card(&world, &world.vi).await;
-    assert_eq!((shown.summary.as_str(), shown.approvers[0].name.as_str()), (SUMMARY, "Bo"));
+    let first = shown.first.unwrap();
+    assert_eq!((first.summary.as_str(), first.approvers[0].name.as_str()), (SUMMARY, "Bo"));
     let risks: Vec<_> = shown.risks.iter().map(|risk| (risk.words.as_str(), risk.by.as_str())).collect();
     assert_eq!(risks, [("It doubles the disk", "Bo"), ("Why?", "Cy")]);
     let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
@@ -107,7 +106,7 @@ async fn words_for_a_point_that_was_just_resolved_reach_the_decision(db: PgPool)
     world.service.call(&world.ada, merge(proposal, sorted)).await.unwrap();
     let shown = card(&world, &world.vi).await;
     assert_eq!(shown.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["It doubles the disk"]);
-    assert_eq!(shown.follow_ups.iter().map(|one| (one.words.as_str(), one.done)).collect::<Vec<_>>(), [("Load test", false)]);
+    assert_eq!(follow_ups(&world).await.iter().map(|one| (one.words.as_str(), one.done)).collect::<Vec<_>>(), [("Load test", false)]);
 }
 
 #[testkit::test]
@@ -126,15 +125,15 @@ async fn a_follow_up_notifies_its_person_and_stays_on_the_design_until_it_is_don
     world.review(&world.bo, second, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(second, 1)).await.unwrap();
     let shown = card(&world, &world.vi).await;
-    assert_eq!(shown.summary, "It was long.", "without a summary, the proposal's reason stands in");
-    let open = &shown.follow_ups[0];
+    assert_eq!(shown.amendments[0].summary, "It was long.", "without a summary, the proposal's reason stands in");
+    let open = follow_ups(&world).await.remove(0);
     assert_eq!(
         (open.words.as_str(), open.due.as_str(), open.proposal, open.done, open.overdue),
         ("Load test", "2099-06-12", 1, false, false)
     );
 
     world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
-    assert!(card(&world, &world.vi).await.follow_ups.is_empty());
+    assert!(follow_ups(&world).await.is_empty());
     assert!(open_notifications(&world, &world.cy).await.is_empty());
     assert_eq!(record(&world).await.assignees[0].name, "Cy");
     assert_eq!(audit_error(&world).await, None);
@@ -149,7 +148,7 @@ async fn a_follow_up_that_was_agreed_earlier_is_kept_even_if_its_date_has_passed
     let offered = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().points.remove(0).outcome;
     assert_eq!((offered.thread, offered.fate), (thread, Fate::FollowUp));
     world.service.call(&world.ada, merge(proposal, vec![offered])).await.unwrap();
-    let kept = card(&world, &world.vi).await.follow_ups.remove(0);
+    let kept = follow_ups(&world).await.remove(0);
     assert_eq!((kept.words.as_str(), kept.overdue), ("Why?", true));
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert!(!card(&world, &world.cy).await.can_tick);
@@ -173,7 +172,7 @@ async fn a_merge_with_a_bad_outcome_changes_nothing(db: PgPool) {
     }
     let long = MergeProposal { summary: "x".repeat(2001), ..MergeProposal::new(proposal, 1) };
     assert_eq!(invalid_field(world.service.call(&world.ada, long).await), "summary");
-    assert_eq!(leading(&world, &world.vi).await, None);
+    assert!(!card(&world, &world.vi).await.is_decided());
 }
 
 #[testkit::test]
@@ -222,7 +221,7 @@ async fn a_design_shows_its_rejection_until_the_proposal_is_reopened(db: PgPool)
     let proposal = world.approved_proposal().await;
     let close = |proposal, closed_as| CloseProposal { closed_as: Some(closed_as), ..CloseProposal::new(proposal, "Too costly.") };
     world.service.call(&world.ada, close(proposal, ClosedAs::Rejected)).await.unwrap();
-    let Some(LeadingDecision::Refused(refusal)) = leading(&world, &world.vi).await else { panic!("no refusal") };
+    let refusal = card(&world, &world.vi).await.refusal.unwrap();
     assert_eq!((refusal.closed_as, refusal.reason.as_str(), refusal.by.name.as_str()), (ClosedAs::Rejected, "Too costly.", "Ada"));
     let clearance =
         world.service.call(&world.vi, GetClearance { team: SLUG.into(), number: 1, version: None, proposal: None }).await.unwrap();
@@ -232,7 +231,7 @@ async fn a_design_shows_its_rejection_until_the_proposal_is_reopened(db: PgPool)
 
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     let stored: Option<String> = sqlx::query_scalar("select closed_as from proposals").fetch_one(&world.db).await.unwrap();
-    assert_eq!((stored, leading(&world, &world.vi).await), (None, None));
+    assert_eq!((stored, card(&world, &world.vi).await.refusal), (None, None));
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let change = CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: String::new() };
     let (second, _) = world.service.call(&world.ada, change).await.unwrap();

@@ -1,12 +1,13 @@
 //! What a meeting concludes about a point.
 
-use api::designs::{GetDecision, GetLeadingDecision};
+use api::designs::GetDecision;
 use api::home::GetHome;
 use api::proposals::{GetMergeChoices, MergeProposal};
 use api::reviews::SubmitReview;
+use api::standing::GetStanding;
 use api::suggestions::{AcceptAllSuggestions, RejectSuggestion};
 use api::threads::{ConcludePoint, Reply, ResolveThread};
-use model::decision::{Fate, LeadingDecision};
+use model::decision::Fate;
 use model::error::AppError;
 use model::ids::ThreadId;
 use model::review::Verdict;
@@ -74,8 +75,7 @@ async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
     world.service.call(&world.ada, follow_up(&world, followed)).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 
-    let decision = world.service.call(&world.vi, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap();
-    let Some(LeadingDecision::Accepted(decision)) = decision else { panic!("not accepted") };
+    let decision = world.service.call(&world.vi, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap();
     assert_eq!(decision.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Why? · Settled: We can afford it."]);
     assert_eq!((decision.follow_ups[0].words.as_str(), decision.follow_ups[0].due.as_str()), ("Measure it.", "2099-06-12"));
     let record = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
@@ -109,10 +109,9 @@ async fn an_approval_leaves_follow_ups_and_parked_points_to_the_decision(db: PgP
     world.service.call(&world.bo, approve).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 
-    let decision = world.service.call(&world.vi, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap();
-    let Some(LeadingDecision::Accepted(decision)) = decision else { panic!("not accepted") };
+    let decision = world.service.call(&world.vi, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap();
     assert_eq!(decision.follow_ups.iter().map(|one| (one.thread, one.done)).collect::<Vec<_>>(), [(followed, false)]);
-    assert_eq!(decision.risks.iter().map(|risk| risk.thread).collect::<Vec<_>>(), [parked]);
+    assert_eq!(decision.risks.iter().map(|risk| risk.thread).collect::<Vec<_>>(), [Some(parked)]);
     let home = world.service.call(&world.bo, GetHome { all_teams: false, rows: 0 }).await.unwrap();
     assert!(home.rows[0].sentence.contains("Measure it."), "{:?}", home.rows);
 }
