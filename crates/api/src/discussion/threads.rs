@@ -33,7 +33,7 @@ operations! {
 
     /// Starts a thread, or saves it as a private draft until the caller submits a review. Role: commenter.
     /// Conflicts: `passage-changed`, `too-many-threads`, `too-many-drafts`.
-    StartThread { #[serde(default)] id: Option<ThreadId>, thread: NewThread } -> ThreadId,
+    StartThread { id: Option<ThreadId>, thread: NewThread } -> ThreadId,
         rpc: "/rpc/threads/start", continue_as: true, limit: LongForm;
 
     /// Attaches a detached thread to another passage. Role: commenter. Conflicts: `not-detached`, `passage-changed`, `merged`.
@@ -41,18 +41,17 @@ operations! {
         rpc: "/rpc/threads/attach", continue_as: true, limit: LongForm;
 
     /// Adds a comment to a thread, also after its proposal was merged. Role: commenter. Conflicts: `too-many-comments`.
-    Reply { #[serde(default)] id: Option<CommentId>, thread: ThreadId, body: String } -> CommentId,
+    Reply { id: Option<CommentId>, thread: ThreadId, body: String } -> CommentId,
         rpc: "/rpc/threads/reply", continue_as: true, limit: LongForm;
 
     /// Saves a reply as a private draft until the caller submits a review. Role: commenter.
     /// Conflicts: `too-many-drafts`, `too-many-comments`.
-    DraftReply { #[serde(default)] id: Option<CommentId>, thread: ThreadId, body: String } -> CommentId,
+    DraftReply { id: Option<CommentId>, thread: ThreadId, body: String } -> CommentId,
         rpc: "/rpc/threads/keep_reply", continue_as: true, limit: LongForm;
 
     /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. "Won't do" needs a body.
     /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
     AnswerPoint {
-        #[serde(default)]
         id: Option<CommentId>,
         thread: ThreadId,
         outcome: Outcome,
@@ -83,7 +82,6 @@ operations! {
         outcome: Outcome,
         #[serde(default)]
         body: String,
-        #[serde(default)]
         to: Option<AccountId>,
         /// In the team's time zone.
         #[serde(default, deserialize_with = "input::due_date", serialize_with = "input::write_date")]

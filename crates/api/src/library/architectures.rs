@@ -36,7 +36,6 @@ operations! {
         text: ComparisonSide,
         diagram: String,
         /// Without a choice, the diagram's title names the flow, and every participant but an actor can fail.
-        #[serde(default)]
         choice: Option<SequenceChoice>,
     } -> SequenceAnalysis, rpc: "/rpc/architectures/analyse_sequence", typescript: true, continue_as: true;
 

@@ -39,7 +39,6 @@ operations! {
         title: String,
         template: String,
         /// Its checklist, in place of the template's.
-        #[serde(default)]
         kind: Option<DesignKind>,
         /// Whether its creator is its only reader.
         #[serde(default)]
@@ -52,7 +51,6 @@ operations! {
         title: String,
         markdown: String,
         /// Its checklist.
-        #[serde(default)]
         kind: Option<DesignKind>,
         /// Whether its creator is its only reader.
         #[serde(default)]
@@ -222,7 +220,7 @@ operations! {
     };
 
     /// Sets a design's own merge policy; `None` restores the team's. Role: admin.
-    SetDesignPolicy { team: String, number: i32, #[serde(default)] policy: Option<Policy> } -> (),
+    SetDesignPolicy { team: String, number: i32, policy: Option<Policy> } -> (),
         rpc: "/rpc/designs/policy", continue_as: true;
 
     /// Replaces a design's labels. Role: editor, or admin to add or remove a label that has merge rules.
@@ -242,7 +240,7 @@ operations! {
     };
 
     /// Sets a design's checklist, whose questions its proposals must answer. Role: editor, or admin if it already has one.
-    SetDesignKind { team: String, number: i32, #[serde(default)] kind: Option<DesignKind> } -> (),
+    SetDesignKind { team: String, number: i32, kind: Option<DesignKind> } -> (),
         rpc: "/rpc/designs/kind", continue_as: true;
 
     /// Makes a person (by e-mail address) or a group (as `@security`) an owner of the section under a heading. Role: admin.

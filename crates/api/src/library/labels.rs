@@ -26,7 +26,7 @@ operations! {
     CountLabels { team: String } -> Vec<(String, usize)>, rpc: "/rpc/labels/count";
 
     /// Sets the merge policy of designs with this label; `None` restores the team's. Role: admin.
-    SetLabelPolicy { team: String, label: String, #[serde(default)] policy: Option<Policy> } -> (), rpc: "/rpc/labels/policy";
+    SetLabelPolicy { team: String, label: String, policy: Option<Policy> } -> (), rpc: "/rpc/labels/policy";
 
     /// Makes a person (by e-mail address) or a group (as `@security`) an owner of a label. Role: admin.
     AddLabelOwner { team: String, label: String, who: String } -> (), rpc: "/rpc/labels/add_owner";

@@ -11,7 +11,7 @@ use crate::rest::ToSchema;
 
 operations! {
     /// Returns who takes part in a design and who can see it.
-    GetSharing { team: String, number: i32, #[serde(default)] proposal: Option<i32> } -> Sharing,
+    GetSharing { team: String, number: i32, proposal: Option<i32> } -> Sharing,
         rpc: "/rpc/sharing/get", continue_as: true;
 
     /// Finds members and groups by name or address. Role: commenter.
@@ -44,17 +44,15 @@ operations! {
 
     /// Asks somebody with an open invitation to take a look or to `review`, once they have joined. Role: commenter, or editor for a review
     /// or a restricted design.
-    AskInvited { team: String, number: i32, #[serde(default)] proposal: Option<i32>, email: String, #[serde(default)] review: bool } -> (),
+    AskInvited { team: String, number: i32, proposal: Option<i32>, email: String, #[serde(default)] review: bool } -> (),
         rpc: "/rpc/sharing/ask_invited", continue_as: true;
 
     /// Says whom the words in a field for people name. Role: admin without a design, editor for a review, and otherwise commenter.
     FindPeople {
         team: String,
         /// The design that they are asked about. Without one, they are only invited.
-        #[serde(default)]
         number: Option<i32>,
         /// The number of the proposal that they are to review.
-        #[serde(default)]
         review: Option<i32>,
         typed: String,
         /// Whether the last entry is complete, as after Enter or a paste.

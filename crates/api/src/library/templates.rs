@@ -37,14 +37,12 @@ operations! {
     SaveTemplate {
         team: String,
         /// The key of the template to replace.
-        #[serde(default)]
         template: Option<String>,
         /// The [`TemplateText::edition`] that is replaced.
         #[serde(default)]
         edition: String,
         name: String,
         text: String,
-        #[serde(default)]
         checklist: Option<DesignKind>,
     } -> String, rpc: "/rpc/templates/save", limit: LongForm;
 

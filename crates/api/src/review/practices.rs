@@ -25,7 +25,7 @@ operations! {
     RemoveQuestion { team: String, question: String } -> (), rpc: "/rpc/practices/remove";
 
     /// Adds an empty checklist or renames one of the team's own, and returns its id. Role: admin. Conflicts: `too-many-checklists`.
-    SaveChecklist { team: String, #[serde(default)] checklist: Option<ChecklistId>, name: String } -> ChecklistId,
+    SaveChecklist { team: String, checklist: Option<ChecklistId>, name: String } -> ChecklistId,
         rpc: "/rpc/practices/save_checklist";
 
     /// Deletes one of the team's own checklists, also from its templates. Role: admin. Conflicts: `checklist-in-use`.

@@ -95,7 +95,6 @@ operations! {
         #[serde(default)]
         sections: Vec<ReadingList>,
         /// The shared answers that the page has listed. Only these are published. Conflicts: `answers-changed`.
-        #[serde(default)]
         answers: Option<Vec<CommentId>>,
     } -> i32, rpc: "/rpc/proposals/send", continue_as: true, limit: LongForm;
 
@@ -184,7 +183,6 @@ operations! {
         retire: Vec<RiskId>,
         #[serde(default)]
         built: bool,
-        #[serde(default)]
         answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
 
