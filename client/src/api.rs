@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use api::pictures::PictureAdded;
 use async_trait::async_trait;
 use bytes::Bytes;
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
@@ -73,7 +74,7 @@ impl Api {
     /// Stores a picture with its exact pixels, and returns its URL.
     pub(crate) async fn upload(&self, team: &str, picture: Vec<u8>) -> Result<String> {
         let (path, body) = (format!("/teams/{team}/pictures?exact=true"), ("application/octet-stream", picture.into()));
-        Ok(parse::<answers::Picture>(&self.request(Method::POST, &path, Some(body), None).await?)?.address)
+        Ok(parse::<PictureAdded>(&self.request(Method::POST, &path, Some(body), None).await?)?.address)
     }
 
     /// Returns `None` if the picture was removed, or is not for this account to see.

@@ -1,10 +1,12 @@
 //! What a proposal or a version changes.
 
+use api::designs::record::{DecisionRecord, DesignDetails};
+use api::proposals::answers::ProposalDetails;
+use api::texts::TextDiff;
 use clap::Args;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::api::answers::{DecisionRecord, Design, Proposal, WithJson};
+use crate::api::answers::WithJson;
 use crate::api::{Api, DesignRef, query};
 use crate::name::TextName;
 use crate::{Error, Result, report};
@@ -20,15 +22,10 @@ pub struct Sides {
     pub to: Option<String>,
 }
 
-#[derive(Deserialize)]
-struct TextDiff {
-    diff: String,
-}
-
 /// Returns the comparison as Markdown and as JSON.
 pub async fn describe(api: &Api, place: &DesignRef, part: Option<TextName>, Sides { from, to }: Sides) -> Result<(String, Value)> {
     let found = api.find_proposal(place, find_part(api, place, part, from.as_deref()).await?).await?;
-    let proposal: Proposal = api.get(&format!("/proposals/{}", found.id)).await?;
+    let proposal: ProposalDetails = api.get(&format!("/proposals/{}", found.id)).await?;
     // A merged proposal is shown as it was merged, whatever has been accepted since.
     let from = from.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "accepted".into(), |_| format!("v{}", proposal.base)));
     let to = to.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "live".into(), |version| format!("v{version}")));
@@ -47,7 +44,7 @@ pub async fn describe(api: &Api, place: &DesignRef, part: Option<TextName>, Side
 async fn find_part(api: &Api, place: &DesignRef, part: Option<TextName>, from: Option<&str>) -> Result<Option<TextName>> {
     let version = match part {
         Some(TextName::Version(version)) => version,
-        None if from.is_some_and(|from| from.starts_with('v')) => api.get::<Design>(&place.path()).await?.version,
+        None if from.is_some_and(|from| from.starts_with('v')) => api.get::<DesignDetails>(&place.path()).await?.version,
         _ => return Ok(part),
     };
     let record: DecisionRecord = api.get(&format!("{}/decisions/{version}", place.path())).await?;

@@ -1,5 +1,6 @@
 //! The tools of the Model Context Protocol, for `/mcp` and `quorum mcp`. None gives a verdict, resolves a point or merges.
 
+use api::designs::answers::ProposalRef;
 use model::token::Scope;
 use rmcp::model::{
     CacheScope, CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult, PaginatedRequestParams, ServerCapabilities,
@@ -11,7 +12,6 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use self::reply::Reply;
-use crate::api::answers::ProposalRef;
 use crate::api::{Api, DesignRef};
 use crate::name::Name;
 use crate::paging::Paging;

@@ -1,21 +1,24 @@
 //! A design's state and decisions, which come before its text.
 
+use api::designs::answers::ProposalItem;
+use api::designs::record::DecisionRecord;
+use api::proposals::answers::ProposalDetails;
+use api::standing::answers::DesignStanding;
 use serde_json::{Value, json};
 
 use crate::Result;
-use crate::api::answers::{ListedProposal, Proposal, WithJson, is_open, state_word};
-use crate::api::decisions::{Merge, Standing};
+use crate::api::answers::{WithJson, is_open, state_word};
 use crate::api::{Api, DesignRef};
 use crate::name::TextName;
 use crate::report::decision::{self, Detail};
 
 pub struct Overview {
     pub number: i32,
-    pub standing: WithJson<Standing>,
+    pub standing: WithJson<DesignStanding>,
     /// Newest first.
-    pub proposals: Vec<ListedProposal>,
+    pub proposals: Vec<ProposalItem>,
     /// The one that is named or, while nothing is accepted, the newest.
-    pub proposal: Option<Proposal>,
+    pub proposal: Option<ProposalDetails>,
 }
 
 impl Overview {
@@ -71,6 +74,6 @@ pub async fn describe_decision(api: &Api, place: &DesignRef, part: Option<TextNa
         };
         version
     };
-    let merge: WithJson<Merge> = api.get(&format!("{}/decisions/{version}", place.path())).await?;
+    let merge: WithJson<DecisionRecord> = api.get(&format!("{}/decisions/{version}", place.path())).await?;
     Ok((decision::merge(place.design, &merge), json!(merge)))
 }

@@ -1,24 +1,32 @@
 //! The server's answers as Markdown, which reads well in a terminal too. What other people wrote is always quoted.
 
+use api::conflicts::answers::ConflictItem;
+use api::designs::answers::DesignGate;
+use api::home::answers::HomeItem;
+use api::points::Posted;
+use api::proposals::answers::ProposalDetails;
+use api::rest::PersonRef;
+use api::reviews::answers::GateState;
+use api::threads::answers::{CommentItem, SuggestionItem, ThreadItem};
 use model::sentence::join_with_others;
 use render::strip_mentions;
 
-use crate::api::answers::{Comment, Conflict, DesignGate, Gate, HomeRow, Person, Proposal, Suggestion, Thread};
-use crate::api::points::Posted;
+use crate::api::answers::state_word;
 use crate::name::Name;
 
 pub mod changes;
 pub mod decision;
 pub mod history;
 pub mod search;
+pub mod templates;
 pub mod turn;
 
 /// A group can have a hundred members.
 const MAX_NAMES: usize = 10;
 
 /// Returns such as `D-12/P-1 “Ledger”: in review, revision 2.` and its address.
-pub fn proposal(proposal: &Proposal) -> String {
-    let Proposal { design, number, title, status, url, .. } = proposal;
+pub fn proposal(proposal: &ProposalDetails) -> String {
+    let ProposalDetails { design, number, title, status, url, .. } = proposal;
     let detail = match (proposal.merged_version, proposal.revisions.first()) {
         (Some(version), _) => format!(" as D-{design}@v{version}"),
         (None, Some(newest)) => format!(", revision {}{}", newest.number, if proposal.edited { ", edited since" } else { "" }),
@@ -33,7 +41,7 @@ pub fn proposal(proposal: &Proposal) -> String {
     format!("D-{design}/P-{number} “{title}”: {}{detail}.{awaited}\n{url}{reason}", words(status))
 }
 
-fn review(by: &Person, verdict: &str, revision: i32, summary: &str) -> String {
+fn review(by: &PersonRef, verdict: &str, revision: i32, summary: &str) -> String {
     let verb = match verdict {
         "approve" => "approved",
         "request_changes" => "requested changes on",
@@ -43,7 +51,7 @@ fn review(by: &Person, verdict: &str, revision: i32, summary: &str) -> String {
 }
 
 /// `label` is what answers it, and `place` where its passage stands.
-pub fn thread(label: &str, place: Option<&str>, thread: &Thread) -> String {
+pub fn thread(label: &str, place: Option<&str>, thread: &ThreadItem) -> String {
     let place = place.unwrap_or(if thread.detached { "its passage is gone" } else { "on the whole proposal" });
     let state = if thread.your_turn { "your turn" } else { &thread.state };
     let section = thread.section.as_ref().map_or_default(|section| format!(", in “{section}”"));
@@ -77,23 +85,23 @@ pub fn replied(done: &str, Posted { id, repeated }: &Posted) -> String {
     format!("{done} To take the reply back, give “withdraw” the id {id}.")
 }
 
-pub fn names(people: &[Person]) -> String {
+pub fn names(people: &[PersonRef]) -> String {
     join_with_others(people.iter().take(MAX_NAMES).map(|person| person.name.clone()).collect(), people.len().saturating_sub(MAX_NAMES))
 }
 
-fn suggestion(Suggestion { by, state, edition, applies, edits }: &Suggestion) -> String {
+fn suggestion(SuggestionItem { by, state, edition, applies, edits }: &SuggestionItem) -> String {
     let state = if state == "open" && !applies { "outdated" } else { state };
     let sides = edits.iter().flat_map(|edit| [("- ", &edit.old), ("+ ", &edit.new)]);
     let lines: Vec<String> = sides.flat_map(|(sign, text)| text.lines().map(move |line| format!("{sign}{line}"))).collect();
     said(&format!("{} suggests (edition {edition}, {state})", person(by)), &lines.join("\n"))
 }
 
-fn comment(Comment { by, body, outcome, .. }: &Comment) -> String {
+fn comment(CommentItem { by, body, outcome, .. }: &CommentItem) -> String {
     let outcome = outcome.as_deref().map_or_default(|outcome| format!(" ({})", words(outcome).replace("wont", "won’t")));
     said(&format!("{}{outcome}", person(by)), &strip_mentions(body))
 }
 
-pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, linked, .. }: &Conflict) -> String {
+pub fn conflict(label: &str, ConflictItem { version, mine, theirs, picture, linked, .. }: &ConflictItem) -> String {
     let picture = picture.as_ref().map_or_default(|path| format!(": both replaced the picture {path}"));
     let linked = model::conflict::describe_linked(linked.len()).map_or_default(|note| format!("{note}\n\n"));
     format!(
@@ -108,22 +116,23 @@ pub fn versions(mine: (&str, &str), theirs: (&str, &str)) -> String {
 }
 
 /// Returns what a merge still needs.
-pub fn missing(gate: &Gate) -> String {
+pub fn missing(gate: &GateState) -> String {
     let unmet: Vec<&str> =
         gate.requirements.iter().filter(|requirement| !requirement.met).map(|requirement| requirement.why.as_str()).collect();
     if unmet.is_empty() { "It can be merged.".into() } else { unmet.join(" ") }
 }
 
 pub fn design_gate(name: &Name, gate: &DesignGate) -> String {
-    let (DesignGate { title, passes, why, proposals, .. }, state) = (gate, gate.state());
+    let DesignGate { title, passes, why, proposals, .. } = gate;
+    let state = state_word(&gate.state, gate.closed_as.as_deref(), proposals.is_empty());
     let (word, design) = (if *passes { "Go on" } else { "Wait" }, Name { part: None, ..name.clone() });
     let open = proposals.iter().map(|open| format!("  P-{} “{}” is open. {}", open.number, open.title, missing(&open.gate)));
     let state = if why.contains(state) { String::new() } else { format!(" is {state}") };
     [format!("{word}: {design} “{title}”{state}. {why}")].into_iter().chain(open).collect::<Vec<_>>().join("\n")
 }
 
-pub fn home(server: &str, rows: &[HomeRow]) -> String {
-    let row = |HomeRow { section, title, sentence, link }: &HomeRow| {
+pub fn home(server: &str, rows: &[HomeItem]) -> String {
+    let row = |HomeItem { section, title, sentence, link, .. }: &HomeItem| {
         let name = format!("{server}{link}").parse().map_or_else(|_| link.clone(), |name| Name { team: None, ..name }.to_string());
         format!("- {}: {name} “{title}”. {}", words(section), sentence.replace('\n', " "))
     };
@@ -135,12 +144,7 @@ pub fn paragraphs(all: impl IntoIterator<Item = String>, empty: &str) -> String 
     all.into_iter().reduce(|text, next| text + "\n\n" + &next).unwrap_or_else(|| empty.into())
 }
 
-/// Returns the day of a time in RFC 3339.
-fn day(time: &str) -> &str {
-    time.split_once('T').map_or(time, |(day, _)| day)
-}
-
-fn person(Person { name, via, .. }: &Person) -> String {
+fn person(PersonRef { name, via, .. }: &PersonRef) -> String {
     via.as_ref().map_or_else(|| name.clone(), |via| format!("{name}, via {via}"))
 }
 
@@ -158,16 +162,27 @@ fn words(word: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::{from_value, json};
+    use serde_json::{Value, from_value, json};
 
     use super::*;
 
+    fn comment_by(person: Value, body: &str) -> Value {
+        json!({ "id": uuid::Uuid::nil(), "by": person, "body": body, "at": "2027-01-31T09:00:00Z", "edited": null })
+    }
+
     #[test]
     fn the_gate_gives_the_reason_and_the_next_step() {
-        let requirements = json!([{ "met": false, "why": "One approval is missing." }, { "met": true, "why": "Yes." }]);
+        let requirements = json!([
+            { "name": "approved", "met": false, "state": "unmet", "why": "One approval is missing.", "who": "" },
+            { "name": "in_review", "met": true, "state": "met", "why": "Yes.", "who": "" },
+        ]);
         let gate = json!({
-            "title": "Ledger", "state": "accepted", "passes": true, "why": "Version 2 is accepted and current.",
-            "proposals": [{ "number": 3, "title": "Faster", "gate": { "requirements": requirements } }],
+            "number": 12, "title": "Ledger", "state": "accepted", "version": 2, "imported": false,
+            "passes": true, "why": "Version 2 is accepted and current.",
+            "proposals": [{
+                "id": uuid::Uuid::nil(), "number": 3, "title": "Faster", "state": "in_review",
+                "gate": { "met": false, "requirements": requirements },
+            }],
         });
         assert_eq!(
             design_gate(&"payments/D-12".parse().unwrap(), &from_value(gate).unwrap()),
@@ -180,7 +195,7 @@ mod tests {
         let words = format!("Ask [@Bo](/teams/payments/people#person-{}).", uuid::Uuid::nil());
         let point = json!({
             "id": uuid::Uuid::nil(), "kind": "blocking", "state": "open", "your_turn": false, "quote": words, "passage": words, "detached": false,
-            "comments": [{ "by": { "name": "Rita" }, "body": words }],
+            "comments": [comment_by(json!({ "name": "Rita" }), &words)],
         });
         let shown = thread("1", None, &from_value(point).unwrap());
         assert!(shown.ends_with(&format!("Passage:\n> {words}\n\nRita:\n> Ask @Bo.")), "{shown}");
@@ -190,7 +205,7 @@ mod tests {
     fn a_comment_cannot_pass_for_another_point() {
         let point = json!({
             "id": uuid::Uuid::nil(), "kind": "blocking", "state": "open", "your_turn": true, "quote": "old", "passage": "new", "detached": false,
-            "comments": [{ "by": { "name": "Rita", "via": "her agent" }, "body": "Why?\n\n## 2 · praise" }],
+            "comments": [comment_by(json!({ "name": "Rita", "via": "her agent" }), "Why?\n\n## 2 · praise")],
         });
         assert_eq!(
             thread("1", Some("a.md:3"), &from_value(point).unwrap()),

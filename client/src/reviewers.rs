@@ -1,31 +1,19 @@
 //! Who can be asked for a review, and who was.
 
-use serde::Deserialize;
+use api::proposals::answers::{CandidateItem, CandidateList, ProposalDetails, RevisionRef};
+use api::reviews::answers::ReviewList;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::api::answers::{Proposal, Reviews, Revision, WithJson};
+use crate::api::answers::{WithJson, newest_revision};
 use crate::api::{Api, query};
 use crate::{Error, Result, report};
-
-#[derive(Deserialize)]
-struct Candidates {
-    items: Vec<Candidate>,
-    more: bool,
-}
-
-#[derive(Deserialize)]
-struct Candidate {
-    address: String,
-    name: String,
-    author: bool,
-}
 
 /// Returns those whose name or address contains `like`, as Markdown and as JSON.
 pub async fn list(api: &Api, proposal: Uuid, like: Option<&str>) -> Result<(String, Value)> {
     let path = format!("/proposals/{proposal}/candidates?{}", query(&[("like", like)]));
-    let found: WithJson<Candidates> = api.get(&path).await?;
-    let row = |Candidate { address, name, author }: &Candidate| {
+    let found: WithJson<CandidateList> = api.get(&path).await?;
+    let row = |CandidateItem { address, name, author }: &CandidateItem| {
         format!("- {address}: {name}{}", if *author { " (an author, whose approval does not count)" } else { "" })
     };
     let advice = match (found.more, found.items.iter().all(|one| one.author), like) {
@@ -39,14 +27,14 @@ pub async fn list(api: &Api, proposal: Uuid, like: Option<&str>) -> Result<(Stri
 /// Sends a proposal for review and says whom it waits for, as Markdown and as JSON. `to` names the argument that asks people.
 pub async fn send(api: &Api, proposal: Uuid, request: Value, to: &str) -> Result<(String, Value)> {
     let path = format!("/proposals/{proposal}");
-    let (me, before) = (api.me().await?.id, api.get::<Proposal>(&path).await?);
-    let revision: WithJson<Revision> = api.post(&format!("{path}/revisions"), request).await.map_err(point_to_list)?;
-    let Reviews { items: reviews, mut awaited, .. } = api.get(&format!("{path}/reviews")).await?;
+    let (me, before) = (api.me().await?.id, api.get::<ProposalDetails>(&path).await?);
+    let revision: WithJson<RevisionRef> = api.post(&format!("{path}/revisions"), request).await.map_err(point_to_list)?;
+    let ReviewList { items: reviews, mut awaited, .. } = api.get(&format!("{path}/reviews")).await?;
     awaited.retain(|person| person.id != Some(me));
 
-    let (number, mut data) = (revision.number, json!(revision));
+    let (number, mut data) = (revision.revision, json!(revision));
     data["awaited"] = json!(awaited);
-    let same = if before.newest_revision() == number { "The text has not changed, so there is no new revision. " } else { "" };
+    let same = if newest_revision(&before) == number { "The text has not changed, so there is no new revision. " } else { "" };
     if !awaited.is_empty() {
         return Ok((format!("{same}Revision {number} is in review. It waits for {}.", report::names(&awaited)), data));
     }

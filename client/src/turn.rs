@@ -4,12 +4,16 @@
 
 use std::time::Duration;
 
+use api::proposals::answers::{ProposalDetails, RevisionItem};
+use api::rest::PersonRef;
+use api::reviews::answers::{RequestItem, ReviewItem, ReviewList};
+use api::threads::answers::ThreadItem;
 use serde::de::IgnoredAny;
 use tokio::time::sleep;
 use uuid::Uuid;
 
 use crate::Result;
-use crate::api::answers::{List, Person, Proposal, Request, Review, Reviews, Revision, Thread, WithJson, is_open};
+use crate::api::answers::{List, WithJson, is_open, newest_revision};
 use crate::api::{Api, query};
 
 /// Below the minute after which proxies end a silent request.
@@ -20,12 +24,12 @@ const RETRY_PAUSE: Duration = Duration::from_secs(2);
 
 /// Where a review stands.
 pub struct ReviewState {
-    pub proposal: WithJson<Proposal>,
+    pub proposal: WithJson<ProposalDetails>,
     /// Those of the newest revision that still stand, oldest first. A request for changes is left out once its reviewer is asked again.
-    pub reviews: Vec<WithJson<Review>>,
+    pub reviews: Vec<WithJson<ReviewItem>>,
     /// The threads that wait for the token's account, and that none of its programs has just answered.
-    pub points: Vec<WithJson<Thread>>,
-    pub request: Option<Request>,
+    pub points: Vec<WithJson<ThreadItem>>,
+    pub request: Option<RequestItem>,
     /// Whether it waits for this account's review.
     pub is_asked: bool,
     /// Whether a token of this account has commented on the newest revision.
@@ -43,20 +47,22 @@ enum Part {
 
 impl ReviewState {
     pub async fn load(api: &Api, id: Uuid) -> Result<Self> {
-        let proposal: WithJson<Proposal> = api.get(&format!("/proposals/{id}")).await?;
+        let proposal: WithJson<ProposalDetails> = api.get(&format!("/proposals/{id}")).await?;
         // A review publishes its points, so they are read after it.
-        let Reviews { items: mut reviews, awaited, request } = api.get(&format!("/proposals/{id}/reviews")).await?;
-        let mut points = api.get::<List<WithJson<Thread>>>(&format!("/proposals/{id}/threads")).await?.items;
-        let (me, newest) = (api.me().await?.id, proposal.newest_revision());
+        let list: WithJson<ReviewList> = api.get(&format!("/proposals/{id}/reviews")).await?;
+        let (ReviewList { awaited, request, .. }, mut reviews) = list.split::<ReviewItem>()?;
+        let mut points = api.get::<List<WithJson<ThreadItem>>>(&format!("/proposals/{id}/threads")).await?.items;
+        let (me, newest) = (api.me().await?.id, newest_revision(&proposal));
         let is_awaited = awaited.iter().any(|person| person.id == Some(me));
         let part = find_part(&proposal, me, is_awaited || reviews.iter().any(|review| review.by.id == Some(me)));
         let is_asked = is_awaited && part == Part::Reviewer && proposal.state == "in_review" && !proposal.paused;
         let has_commented = proposal.revisions.first().is_some_and(|newest| points.iter().any(|thread| comments_on(thread, newest, me)));
-        let is_answered = |review: &Review| review.verdict == "request_changes" && awaited.iter().any(|person| person.id == review.by.id);
+        let is_answered =
+            |review: &ReviewItem| review.verdict == "request_changes" && awaited.iter().any(|person| person.id == review.by.id);
         reviews.retain(|review| review.stands && review.revision >= newest && !is_answered(review));
         reviews.reverse();
         // Accepting a suggestion answers it without a word.
-        let is_open_to_me = |thread: &Thread| !thread.ends_with_token_of(me) || part != Part::Author && thread.state == "answered";
+        let is_open_to_me = |thread: &ThreadItem| !ends_with_token_of(thread, me) || part != Part::Author && thread.state == "answered";
         points.retain(|thread| thread.your_turn && is_open(&proposal.state) && !proposal.paused && is_open_to_me(thread));
         Ok(Self { proposal, reviews, points, request, is_asked, has_commented, part })
     }
@@ -68,8 +74,9 @@ impl ReviewState {
 
     /// Returns whether there is something to do or to learn, which ends a wait. A review that only comments counts until it has been `seen`.
     pub fn has_news(&self, seen: &[Uuid]) -> bool {
-        let calls =
-            |review: &WithJson<Review>| review.verdict == "request_changes" || review.verdict == "comment" && !seen.contains(&review.id);
+        let calls = |review: &WithJson<ReviewItem>| {
+            review.verdict == "request_changes" || review.verdict == "comment" && !seen.contains(&review.id)
+        };
         let is_called = match self.part {
             // A program gives no verdict, so its comments are all that it can do about a request.
             Part::Reviewer => self.is_asked && !self.has_commented,
@@ -91,8 +98,8 @@ impl ReviewState {
 }
 
 /// Somebody who has only typed in the text shows as an author by their step.
-fn find_part(proposal: &Proposal, me: Uuid, is_reviewing: bool) -> Part {
-    let mut senders = proposal.revisions.iter().filter_map(|revision| revision.by.as_ref()).chain([&proposal.by]);
+fn find_part(proposal: &ProposalDetails, me: Uuid, is_reviewing: bool) -> Part {
+    let mut senders = proposal.revisions.iter().map(|revision| &revision.by).chain([&proposal.by]);
     let has_step = proposal.next.as_ref().is_some_and(|next| next.yours && !matches!(next.step.as_str(), "review" | "check" | "answer"));
     match (senders.any(|person| person.id == Some(me)) || has_step, is_reviewing) {
         (true, _) => Part::Author,
@@ -101,12 +108,16 @@ fn find_part(proposal: &Proposal, me: Uuid, is_reviewing: bool) -> Part {
     }
 }
 
+/// Returns whether a token of this account had the last word.
+fn ends_with_token_of(thread: &ThreadItem, me: Uuid) -> bool {
+    let last = thread.comments.last().map(|comment| &comment.by).or(thread.suggestion.as_ref().map(|suggestion| &suggestion.by));
+    last.is_some_and(|by| by.id == Some(me) && by.via.is_some())
+}
+
 /// Returns whether a token of this account has written in a thread since a revision was sent.
-fn comments_on(thread: &Thread, revision: &Revision, me: Uuid) -> bool {
-    let is_mine = |by: &Person| by.id == Some(me) && by.via.is_some();
-    // Without their `Z`, times sort as text, however many decimals they have.
-    let is_later = |at: &str| at.trim_end_matches('Z') > revision.at.trim_end_matches('Z');
-    thread.comments.iter().any(|comment| is_mine(&comment.by) && is_later(&comment.at))
+fn comments_on(thread: &ThreadItem, revision: &RevisionItem, me: Uuid) -> bool {
+    let is_mine = |by: &PersonRef| by.id == Some(me) && by.via.is_some();
+    thread.comments.iter().any(|comment| is_mine(&comment.by) && comment.at > revision.at)
         || thread.revision == Some(revision.number) && thread.suggestion.as_ref().is_some_and(|suggestion| is_mine(&suggestion.by))
 }
 

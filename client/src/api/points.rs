@@ -1,15 +1,15 @@
 //! Posting comments and suggestions, and taking them back.
 
+use api::points::{Posted, PostedList};
 use http::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use uuid::Uuid;
 
 use super::Api;
-use super::answers::List;
 use crate::Result;
 
-/// A comment or, with a `replacement`, a suggestion.
+/// A comment or, with a `replacement`, a suggestion, as a file or an agent gives it. Unlike REST, it refuses a misspelt field.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct NewPoint {
@@ -19,18 +19,10 @@ pub struct NewPoint {
     pub replacement: Option<String>,
 }
 
-#[derive(Serialize, Deserialize)]
-pub struct Posted {
-    pub id: Uuid,
-    /// Whether it was there already.
-    #[serde(default)]
-    pub repeated: bool,
-}
-
 impl Api {
     /// Posts all or none.
     pub(crate) async fn post_points(&self, proposal: Uuid, points: &[NewPoint]) -> Result<Vec<Posted>> {
-        Ok(self.post::<List<Posted>>(&format!("/proposals/{proposal}/points"), json!({ "points": points })).await?.items)
+        Ok(self.post::<PostedList>(&format!("/proposals/{proposal}/points"), json!({ "points": points })).await?.items)
     }
 
     /// Replies in a thread, unless the token's last reply there is the same. `changes` are quotes of the changes that a Done carries.

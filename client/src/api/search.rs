@@ -1,11 +1,10 @@
 //! Listing and searching a team's designs.
 
+use api::designs::answers::DesignList;
 use clap::Args;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::answers::{WithJson, state_word};
-use super::decisions::Today;
+use super::answers::{WithJson, listed_state};
 use super::{Api, query, unexpected};
 use crate::Result;
 
@@ -44,52 +43,9 @@ pub(crate) enum Matching {
     EveryWord,
 }
 
-#[derive(Deserialize)]
-pub struct Designs {
-    pub items: Vec<ListedDesign>,
-    pub next: Option<String>,
-    pub corrections: Option<Vec<Correction>>,
-}
-
-#[derive(Deserialize)]
-pub struct Correction {
-    pub typed: String,
-    pub used: String,
-}
-
-#[derive(Deserialize)]
-pub struct ListedDesign {
-    pub standing: Option<Today>,
-    pub number: i32,
-    pub title: String,
-    state: String,
-    closed_as: Option<String>,
-    #[serde(default)]
-    closed: bool,
-    pub hits: Vec<Hit>,
-    pub decision: Option<String>,
-    pub today: Option<String>,
-    /// The words of the search that it lacks.
-    #[serde(default)]
-    pub missing: Vec<String>,
-}
-
-impl ListedDesign {
-    pub fn state(&self) -> &str {
-        state_word(&self.state, self.closed_as.as_deref(), self.closed)
-    }
-}
-
-#[derive(Deserialize)]
-pub struct Hit {
-    pub kind: String,
-    pub snippet: String,
-    pub link: String,
-}
-
 impl Api {
     /// Without words, it lists the newest designs.
-    pub(crate) async fn find_designs(&self, team: &str, words: (&str, Matching), mut filter: Filter) -> Result<WithJson<Designs>> {
+    pub(crate) async fn find_designs(&self, team: &str, words: (&str, Matching), mut filter: Filter) -> Result<WithJson<DesignList>> {
         let Some(wanted) = filter.state.take_if(|state| CLOSED_STATES.contains(&state.as_str())) else {
             return self.find_page(team, words, &filter).await;
         };
@@ -99,7 +55,7 @@ impl Api {
             let page = self.find_page(team, words, &filter).await?;
             let mut answer = json!(page);
             let items = page.items.iter().zip(answer["items"].as_array().into_iter().flatten());
-            found.extend(items.filter(|(design, _)| design.state() == wanted).map(|(_, item)| item.clone()));
+            found.extend(items.filter(|(design, _)| listed_state(design) == wanted).map(|(_, item)| item.clone()));
             if page.next.is_none() || found.len() >= ENOUGH_CLOSED || pages == MAX_PAGES {
                 (answer["items"], answer["total"]) = (json!(found), Value::Null);
                 return serde_json::from_value(answer).map_err(|_| unexpected());
@@ -108,7 +64,7 @@ impl Api {
         }
     }
 
-    async fn find_page(&self, team: &str, (words, matching): (&str, Matching), filter: &Filter) -> Result<WithJson<Designs>> {
+    async fn find_page(&self, team: &str, (words, matching): (&str, Matching), filter: &Filter) -> Result<WithJson<DesignList>> {
         let Filter { state, label, mine, after } = filter;
         let is_ranked = !words.trim().is_empty() && !matches!(matching, Matching::EveryWord);
         let parameters = [

@@ -1,9 +1,7 @@
 //! A team's templates and checklists.
 
-use std::fmt;
-
+use api::templates::{TemplateDetails, Templates};
 use clap::Args;
-use serde::Deserialize;
 
 use super::Api;
 use super::answers::WithJson;
@@ -24,49 +22,22 @@ pub(crate) struct Start {
     pub restricted: bool,
 }
 
-#[derive(Deserialize)]
-pub(crate) struct Templates {
-    items: Vec<ListedTemplate>,
-    checklists: Vec<Checklist>,
-}
-
-#[derive(Deserialize)]
-struct ListedTemplate {
-    key: String,
-    name: String,
-    built_in: bool,
-    checklist: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct Checklist {
-    id: String,
-    name: String,
-    questions: usize,
-}
-
-#[derive(Deserialize)]
-pub(crate) struct Template {
-    pub markdown: String,
-}
-
 impl Start {
     pub fn is_named(&self) -> bool {
         self.template.is_some() || self.checklist.is_some()
     }
 }
 
-impl Templates {
-    /// Returns what to ask the server for, with a notice if `word` names both a team's template and a built-in one.
-    ///
-    /// The server takes a built-in key first, which would drop the checklist of a team's template with that name.
-    pub(super) fn choose<'a>(&'a self, word: &'a str) -> (&'a str, Option<String>) {
-        let name = word.trim().to_lowercase();
-        let find =
-            |built_in: bool| self.items.iter().find(|one| one.built_in == built_in && (one.key == word || one.name.to_lowercase() == name));
-        let (Some(own), Some(built_in)) = (find(false), find(true)) else { return (word, None) };
-        (own.key.as_str(), Some(format!("Using the team's template “{}”, not the built-in “{}”.", own.name, built_in.name)))
-    }
+/// Returns what to ask the server for, with a notice if `word` names both a team's template and a built-in one.
+///
+/// The server takes a built-in key first, which would drop the checklist of a team's template with that name.
+pub(super) fn choose<'a>(templates: &'a Templates, word: &'a str) -> (&'a str, Option<String>) {
+    let name = word.trim().to_lowercase();
+    let find = |built_in: bool| {
+        templates.items.iter().find(|one| one.built_in == built_in && (one.key == word || one.name.to_lowercase() == name))
+    };
+    let (Some(own), Some(built_in)) = (find(false), find(true)) else { return (word, None) };
+    (own.key.as_str(), Some(format!("Using the team's template “{}”, not the built-in “{}”.", own.name, built_in.name)))
 }
 
 impl Api {
@@ -75,27 +46,10 @@ impl Api {
     }
 
     /// Returns a template, with a notice if a built-in one has that name too.
-    pub(crate) async fn template(&self, team: &str, name: &str) -> Result<(WithJson<Template>, Option<String>)> {
+    pub(crate) async fn template(&self, team: &str, name: &str) -> Result<(WithJson<TemplateDetails>, Option<String>)> {
         let templates = self.list_templates(team).await?;
-        let (chosen, notice) = templates.choose(name);
+        let (chosen, notice) = choose(&templates, name);
         let path = format!("/teams/{team}/templates/{}", model::file_path::encode(chosen).replace('/', "%2F"));
         Ok((self.get(&path).await?, notice))
-    }
-}
-
-impl fmt::Display for Templates {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "Templates:")?;
-        for ListedTemplate { name, built_in, checklist, .. } in &self.items {
-            write!(out, "\n  {name}{}", if *built_in { " (built in)" } else { "" })?;
-            if let Some(found) = self.checklists.iter().find(|one| Some(&one.id) == checklist.as_ref()) {
-                write!(out, ", with the checklist “{}”", found.name)?;
-            }
-        }
-        write!(out, "\nChecklists:")?;
-        for Checklist { name, questions, .. } in &self.checklists {
-            write!(out, "\n  {name}: {questions} question{}", if *questions == 1 { "" } else { "s" })?;
-        }
-        Ok(())
     }
 }

@@ -1,8 +1,12 @@
 //! From a name to its design, its proposal and its text.
 
+use api::designs::answers::{CreatedDesign, DesignGate, ProposalItem, ProposalRef};
+use api::designs::record::{DecisionItem, DesignDetails};
+use api::tokens::TokenInfo;
 use serde_json::json;
 
-use super::answers::{Design, DesignGate, List, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
+use super::answers::{List, WithJson, is_open};
+use super::templates::choose;
 use super::{Api, Start, query};
 use crate::name::{DesignName, Name, TextName};
 use crate::{Error, Result};
@@ -21,13 +25,14 @@ impl DesignRef {
 }
 
 impl Api {
-    pub(crate) async fn me(&self) -> Result<WithJson<Me>> {
+    pub(crate) async fn me(&self) -> Result<WithJson<TokenInfo>> {
         self.get("/me").await
     }
 
     /// Returns the time of the server's last restore, which is empty if it had none.
     pub(crate) async fn last_restore(&self) -> Result<String> {
-        Ok(self.get::<Me>("/me").await?.restored_at.unwrap_or_default())
+        // Checkouts store and compare the time as the server spells it.
+        Ok(json!(self.me().await?)["restored_at"].as_str().unwrap_or_default().to_owned())
     }
 
     /// Returns the named team, or else the token's.
@@ -66,11 +71,11 @@ impl Api {
         text: Option<&str>,
         start: &Start,
         key: Option<&str>,
-    ) -> Result<NewDesign> {
+    ) -> Result<CreatedDesign> {
         let (template, notice) = match &start.template {
             Some(word) => {
                 let templates = self.list_templates(team).await?;
-                let (template, notice) = templates.choose(word);
+                let (template, notice) = choose(&templates, word);
                 (Some(template.to_owned()), notice)
             }
             None => (text.is_none().then(|| "blank".to_owned()), None),
@@ -82,7 +87,7 @@ impl Api {
             "checklist": start.checklist,
             "restricted": start.restricted,
         });
-        let mut created: NewDesign = self.create(&format!("/teams/{team}/designs"), body, key).await?;
+        let mut created: CreatedDesign = self.create(&format!("/teams/{team}/designs"), body, key).await?;
         created.warnings.extend(notice);
         Ok(created)
     }
@@ -99,7 +104,7 @@ impl Api {
     /// Returns the proposal that is named, or else the design's only open one. A design that was never accepted may have only a closed one.
     pub(crate) async fn find_proposal(&self, place: &DesignRef, part: Option<TextName>) -> Result<ProposalRef> {
         let (all, design) = (self.list_proposals(place).await?, place.design);
-        let is_meant = |one: &&ListedProposal| part.map_or_else(|| is_open(&one.state), |part| part == TextName::Proposal(one.number));
+        let is_meant = |one: &&ProposalItem| part.map_or_else(|| is_open(&one.state), |part| part == TextName::Proposal(one.number));
         match (&all.iter().filter(is_meant).collect::<Vec<_>>()[..], part) {
             ([one], _) => Ok(ProposalRef { id: one.id, number: one.number }),
             ([], Some(TextName::Proposal(number))) => Err(Error::new("not-found", format!("D-{design} has no proposal P-{number}."))),
@@ -117,7 +122,7 @@ impl Api {
             let any = self.find_proposal(place, Some(TextName::Proposal(1))).await?;
             return Ok((self.proposal_text(any, Some(&format!("v{version}"))).await?, None));
         }
-        if part.is_none() && self.get::<Design>(&place.path()).await?.version > 0 {
+        if part.is_none() && self.get::<DesignDetails>(&place.path()).await?.version > 0 {
             return Ok((self.accepted_text(place).await?, None));
         }
         let proposal = self.find_proposal(place, part).await?;
@@ -142,17 +147,13 @@ impl Api {
     }
 
     /// Newest first.
-    pub(crate) async fn list_proposals(&self, place: &DesignRef) -> Result<Vec<ListedProposal>> {
+    pub(crate) async fn list_proposals(&self, place: &DesignRef) -> Result<Vec<ProposalItem>> {
         self.get_all_pages(&format!("{}/proposals", place.path())).await
     }
 
     /// Lists the numbers of the accepted versions, oldest first. A restore leaves gaps in them.
     pub(crate) async fn list_versions(&self, place: &DesignRef) -> Result<Vec<i32>> {
-        #[derive(serde::Deserialize)]
-        struct Decision {
-            version: i32,
-        }
-        let decisions: Vec<Decision> = self.get_all_pages(&format!("{}/decisions", place.path())).await?;
+        let decisions: Vec<DecisionItem> = self.get_all_pages(&format!("{}/decisions", place.path())).await?;
         Ok(decisions.into_iter().rev().map(|decision| decision.version).collect())
     }
 

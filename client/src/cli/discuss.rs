@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use api::points::Posted;
+use api::threads::answers::ThreadItem;
 use clap::Args;
 use serde_json::json;
 
@@ -10,8 +12,8 @@ use super::connection::Connection;
 use super::output::Output;
 use super::subject::Subject;
 use crate::api::Api;
-use crate::api::answers::{List, Thread, WithJson};
-use crate::api::points::{NewPoint, Posted};
+use crate::api::answers::{List, WithJson};
+use crate::api::points::NewPoint;
 use crate::paging::Paging;
 use crate::{Error, Result, io, report};
 
@@ -30,7 +32,7 @@ pub struct Threads {
 pub async fn threads(connection: &Connection, Threads { subject, all, paging }: Threads) -> Result<Output> {
     let subject = Subject::find(connection, &subject).await?;
     let proposal = subject.proposal().await?;
-    let mut threads = subject.api.get::<List<WithJson<Thread>>>(&format!("/proposals/{}/threads", proposal.id)).await?.items;
+    let mut threads = subject.api.get::<List<WithJson<ThreadItem>>>(&format!("/proposals/{}/threads", proposal.id)).await?.items;
     threads.retain(|thread| all || thread.state != "resolved");
     let (shown, data) = subject.present(proposal, &threads).await?;
     let text = report::paragraphs(shown, "There are no open threads.");
@@ -62,7 +64,7 @@ pub async fn reply(connection: &Connection, Reply { point, words, done, wont_do,
     let outcome = done.then_some("done").or(wont_do.then_some("wont_do"));
     let comment = api.reply(thread, &read_words(words)?, outcome, &changes).await?;
     let lead = format!("{} point {point} ({about}).", if done || wont_do { "Answered" } else { "Replied to" });
-    Ok(Output::new(report::replied(&lead, &comment), &comment))
+    Ok(Output::new(report::replied(&lead, &comment), comment))
 }
 
 #[derive(Args, Debug)]

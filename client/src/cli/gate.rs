@@ -2,13 +2,14 @@
 
 use std::path::PathBuf;
 
+use api::designs::answers::DesignGate;
 use clap::Args;
 use model::pull_request::CodeGate;
 use serde_json::{Value, json};
 
 use super::connection::Connection;
 use super::output::{Exit, finish};
-use crate::api::answers::{DesignGate, WithJson};
+use crate::api::answers::WithJson;
 use crate::api::unexpected;
 use crate::io::{print, printable};
 use crate::name::{Name, slug};

@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use api::designs::answers::ProposalRef;
+use api::pictures::ChangedProposal;
 use archive::ExchangedText;
 use model::file_path::{self, FileKind};
 use serde_json::json;
@@ -11,7 +13,6 @@ use super::checkout::Link;
 use super::files::JoinedText;
 use super::picture_file::{self, POINTER};
 use crate::api::Api;
-use crate::api::answers::{ChangedProposal, ProposalRef};
 use crate::io::warn;
 use crate::name::TextName;
 use crate::{Error, Result};

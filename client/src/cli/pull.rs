@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use api::designs::answers::ProposalRef;
+use api::proposals::answers::ProposalDetails;
 use archive::descent::common_text;
 use clap::{Args, ValueEnum};
 use model::text_edit::match_last_line_end;
@@ -16,7 +18,6 @@ use super::identity::{self, site};
 use super::output::Output;
 use super::{conflicts, pictures};
 use crate::api::Api;
-use crate::api::answers::{Proposal, ProposalRef};
 use crate::name::Name;
 use crate::{Error, Result, io};
 
@@ -83,7 +84,7 @@ pub async fn run(connection: &Connection, Pull { file, from, keep, force }: Pull
 /// Returns the text that the files follow, and its proposal unless that is merged.
 pub async fn fetch(api: &Api, link: &Link) -> Result<(String, Option<ProposalRef>)> {
     match link.proposal {
-        Some(proposal) if api.get::<Proposal>(&format!("/proposals/{}", proposal.id)).await?.state != "merged" => {
+        Some(proposal) if api.get::<ProposalDetails>(&format!("/proposals/{}", proposal.id)).await?.state != "merged" => {
             Ok((api.proposal_text(proposal, None).await?, Some(proposal)))
         }
         _ => Ok((api.accepted_text(&link.place()).await?, None)),

@@ -3,6 +3,8 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 
+use api::designs::answers::ProposalRef;
+use api::designs::record::DesignDetails;
 use archive::descent::only_adds;
 use clap::Args;
 use serde_json::json;
@@ -18,7 +20,6 @@ use super::identity::{self, site};
 use super::output::Output;
 use super::pictures::{self, LocalPicture};
 use super::{conflicts, markers, pull};
-use crate::api::answers::{Design, ProposalRef};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
 use crate::name::{DesignName, Name, slug};
@@ -76,7 +77,7 @@ pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
     };
     let (place, file) = (link.place(), push.files[0].display());
     match update(&api, &mut checkout, link, &push, last).await {
-        Err(error) if error.status == Some(404) && api.get::<Design>(&place.path()).await.is_err() => Err(Error {
+        Err(error) if error.status == Some(404) && api.get::<DesignDetails>(&place.path()).await.is_err() => Err(Error {
             detail: format!("{error} If D-{} was deleted, run “quorum unlink {file}” and push again.", place.design),
             ..error
         }),
@@ -201,7 +202,7 @@ fn check_markers(local: &Files, base: &str, is_forced: bool) -> Result<()> {
 
 async fn require_restricted(api: &Api, link: &Link) -> Result<()> {
     let path = link.place().path();
-    if api.get::<Design>(&path).await?.restricted {
+    if api.get::<DesignDetails>(&path).await?.restricted {
         return Ok(());
     }
     let advice = format!("Nothing was sent, because --restricted can only create a design. Restrict it on its page: {}{path}", api.server);

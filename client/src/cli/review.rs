@@ -4,6 +4,9 @@ use std::cell::RefCell;
 use std::io::IsTerminal;
 use std::time::Duration;
 
+use api::conflicts::answers::ConflictList;
+use api::home::answers::HomeList;
+use api::reviews::answers::GateState;
 use archive::descent::only_adds;
 use clap::{Args, ValueEnum};
 use serde_json::json;
@@ -16,7 +19,7 @@ use super::output::{Exit, Output};
 use super::pictures;
 use super::pull::{Side, fetch};
 use super::subject::Subject;
-use crate::api::answers::{Conflict, Gate, HomeRow, List, WithJson, is_open};
+use crate::api::answers::{WithJson, is_open};
 use crate::io::warn;
 use crate::turn::{self, ReviewState};
 use crate::{Error, Result, report, reviewers};
@@ -131,7 +134,7 @@ pub struct Status {
 pub async fn status(connection: &Connection, Status { subject }: Status) -> Result<Output> {
     let Some(subject) = subject else {
         let api = connection.open(None, None)?;
-        let home: WithJson<List<HomeRow>> = api.get("/home").await?;
+        let home: WithJson<HomeList> = api.get("/home").await?;
         return Ok(Output::new(report::home(&api.server.to_string(), &home.items), &home));
     };
     let (subject, mut lines, mut data) = (Subject::find(connection, &subject).await?, Vec::new(), json!({}));
@@ -144,7 +147,7 @@ pub async fn status(connection: &Connection, Status { subject }: Status) -> Resu
         let proposal = &standing.proposal;
         lines.extend([report::proposal(proposal)].into_iter().chain(report::turn::next_step(&standing)));
         if is_open(&proposal.state) {
-            let gate: WithJson<Gate> = subject.api.get(&format!("/proposals/{id}/gate")).await?;
+            let gate: WithJson<GateState> = subject.api.get(&format!("/proposals/{id}/gate")).await?;
             lines.push(format!("Open threads: {}. {}", proposal.open_threads, report::missing(&gate)));
             data["gate"] = json!(gate);
         }
@@ -183,7 +186,7 @@ pub async fn conflicts(connection: &Connection, Conflicts { subject, resolve, ke
         let resolution = if matches!(side, Side::Mine) { "mine" } else { "theirs" };
         subject.api.post::<()>(&format!("{path}/{conflict}/resolve"), json!({ "resolution": resolution })).await?;
     }
-    let left: WithJson<List<Conflict>> = subject.api.get(&path).await?;
+    let left: WithJson<ConflictList> = subject.api.get(&path).await?;
     let shown = left.items.iter().map(|conflict| report::conflict(&conflict.id.to_string(), conflict));
     Ok(Output::new(report::paragraphs(shown, "There are no conflicts."), &left))
 }

@@ -2,13 +2,15 @@
 
 use std::path::Path;
 
+use api::designs::answers::ProposalRef;
+use api::threads::answers::ThreadItem;
 use serde_json::{Value, json};
 
 use super::checkout::{Checkout, Link, Point};
 use super::connection::Connection;
 use super::files::Files;
 use super::{identity, pictures};
-use crate::api::answers::{ProposalRef, Thread, WithJson};
+use crate::api::answers::WithJson;
 use crate::api::{Api, DesignRef};
 use crate::name::{Name, TextName};
 use crate::{Error, Result, report};
@@ -62,7 +64,7 @@ impl Subject {
     }
 
     /// Numbers threads, finds their lines in the files, and returns them for people and as JSON.
-    pub async fn present(&self, proposal: ProposalRef, threads: &[WithJson<Thread>]) -> Result<(Vec<String>, Vec<Value>)> {
+    pub async fn present(&self, proposal: ProposalRef, threads: &[WithJson<ThreadItem>]) -> Result<(Vec<String>, Vec<Value>)> {
         if threads.is_empty() {
             return Ok(Default::default());
         }
@@ -75,7 +77,7 @@ impl Subject {
             }
             None => lines.iter().map(|line| format!("line {line}")).collect(),
         };
-        let point = |thread: &WithJson<Thread>| Point {
+        let point = |thread: &WithJson<ThreadItem>| Point {
             thread: thread.id,
             server: self.api.server.to_string(),
             team: self.place.team.clone(),
@@ -83,7 +85,7 @@ impl Subject {
             edition: thread.suggestion.as_ref().map(|suggestion| suggestion.edition),
         };
         let numbers = self.checkout()?.number(threads.iter().map(point).collect())?;
-        let present = |((thread, place), number): ((&WithJson<Thread>, String), usize)| {
+        let present = |((thread, place), number): ((&WithJson<ThreadItem>, String), usize)| {
             let (place, mut data) = (thread.line.map(|_| place), json!(thread));
             (data["number"], data["place"]) = (json!(number), json!(place));
             (report::thread(&format!("Point {number}"), place.as_deref(), thread), data)
@@ -92,7 +94,7 @@ impl Subject {
     }
 }
 
-fn first_words(thread: &Thread) -> String {
+fn first_words(thread: &ThreadItem) -> String {
     const WORDS: usize = 8;
     let text = thread.comments.first().map_or(&thread.quote, |comment| &comment.body);
     render::strip_mentions(text).split_whitespace().take(WORDS).collect::<Vec<_>>().join(" ")

@@ -5,10 +5,10 @@ use serde_json::json;
 
 use super::connection::Connection;
 use super::output::Output;
-use crate::Result;
 use crate::api::Start;
 use crate::io::warn;
 use crate::name::slug;
+use crate::{Result, report};
 
 #[derive(Args, Debug)]
 pub struct Templates {
@@ -24,7 +24,7 @@ pub async fn show(connection: &Connection, Templates { name, team }: Templates) 
     let team = api.team(team.as_deref()).await?;
     let Some(name) = name else {
         let list = api.list_templates(&team).await?;
-        return Ok(Output::new(list.to_string(), &list));
+        return Ok(Output::new(report::templates::list(&list), &list));
     };
     let (template, notice) = api.template(&team, &name).await?;
     if let Some(notice) = notice {

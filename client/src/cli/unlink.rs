@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use api::designs::record::DesignDetails;
 use clap::Args;
 use serde_json::json;
 
@@ -13,7 +14,6 @@ use super::identity::find_link;
 use super::identity::site::Site;
 use super::output::Output;
 use super::pull::deleted;
-use crate::api::answers::Design;
 use crate::io::warn;
 use crate::{Error, Result};
 
@@ -54,7 +54,7 @@ pub async fn part(connection: &Connection, checkout: &mut Checkout, link: &Link)
     let paths: BTreeSet<String> = names.iter().flat_map(|name| trail.names(name)).collect();
     let told = async {
         let (api, path) = (link.connect(connection)?, link.place().path());
-        if api.get::<Design>(&path).await?.restricted {
+        if api.get::<DesignDetails>(&path).await?.restricted {
             warn(&format!("D-{} is restricted. The whole team could read a new design, unless you push with --restricted.", link.design));
         }
         api.post::<()>(&format!("{path}/unlink"), json!({ "paths": paths })).await

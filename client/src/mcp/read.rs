@@ -2,13 +2,15 @@
 
 use std::time::Duration;
 
+use api::conflicts::answers::ConflictList;
+use api::home::answers::HomeList;
+use api::threads::answers::{ThreadItem, ThreadList};
 use serde::Deserialize;
 use serde_json::json;
 use tokio::time::timeout;
 
 use super::{Reply, find_proposal, parse_name, sections};
 use crate::api::Api;
-use crate::api::answers::{Conflict, HomeRow, List, Thread};
 use crate::overview::Lead;
 use crate::turn::{self, ReviewState};
 use crate::{Error, Result, report, reviewers};
@@ -62,7 +64,7 @@ pub(super) async fn templates(api: &Api, Templates { name }: Templates) -> Resul
             let (template, lead) = api.template(&team, &name).await?;
             Reply::Document { lead, text: template.markdown.clone() }
         }
-        None => Reply::Report(api.list_templates(&team).await?.to_string()),
+        None => Reply::Report(report::templates::list(&*api.list_templates(&team).await?)),
     })
 }
 
@@ -76,14 +78,14 @@ pub struct Points {
 
 pub async fn points(api: &Api, Points { proposal, resolved }: Points) -> Result<String> {
     let id = find_proposal(api, &proposal).await?.1.id;
-    let threads: List<Thread> = api.get(&format!("/proposals/{id}/threads")).await?;
-    let conflicts: List<Conflict> = api.get(&format!("/proposals/{id}/conflicts")).await?;
+    let threads: ThreadList = api.get(&format!("/proposals/{id}/threads")).await?;
+    let conflicts: ConflictList = api.get(&format!("/proposals/{id}/conflicts")).await?;
     let threads = threads.items.iter().filter(|thread| resolved || thread.state != "resolved").map(describe_thread);
     let conflicts = conflicts.items.iter().map(|conflict| report::conflict(&conflict.id.to_string(), conflict));
     Ok(report::paragraphs(threads.chain(conflicts), "There are no open threads and no conflicts."))
 }
 
-fn describe_thread(thread: &Thread) -> String {
+fn describe_thread(thread: &ThreadItem) -> String {
     report::thread(&format!("Thread {}", thread.id), thread.line.map(|line| format!("line {line}")).as_deref(), thread)
 }
 
@@ -99,7 +101,7 @@ pub struct Turn {
 
 pub async fn turn(api: &Api, Turn { proposal, wait, until_merged }: Turn) -> Result<String> {
     let Some(proposal) = proposal else {
-        return Ok(report::home(&api.server.to_string(), &api.get::<List<HomeRow>>("/home").await?.items));
+        return Ok(report::home(&api.server.to_string(), &api.get::<HomeList>("/home").await?.items));
     };
     let (place, proposal) = find_proposal(api, &proposal).await?;
     let mut standing = ReviewState::load(api, proposal.id).await?;

@@ -1,11 +1,13 @@
 //! The tools that change something.
 
+use api::designs::answers::ProposalRef;
+use api::proposals::answers::ProposalDetails;
+use api::texts::TextEdit;
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::{find_proposal, parse_name};
-use crate::api::answers::{Edit, Proposal, ProposalRef};
 use crate::api::points::NewPoint;
 use crate::api::{Api, Start};
 use crate::{Error, Result, report, reviewers};
@@ -42,7 +44,7 @@ pub async fn create(api: &Api, Create { markdown, title, template, checklist, de
         }
         _ => return Err(Error::usage("Give `markdown` or `template` for a new design, or `design` and `title` for a change.")),
     };
-    let proposal: Proposal = api.get(&format!("/proposals/{}", proposal.id)).await?;
+    let proposal: ProposalDetails = api.get(&format!("/proposals/{}", proposal.id)).await?;
     Ok(report::paragraphs([report::proposal(&proposal)].into_iter().chain(warnings), ""))
 }
 
@@ -50,7 +52,7 @@ pub async fn create(api: &Api, Create { markdown, title, template, checklist, de
 #[serde(deny_unknown_fields)]
 pub struct Edits {
     proposal: String,
-    edits: Vec<Edit>,
+    edits: Vec<TextEdit>,
 }
 
 pub async fn edit(api: &Api, Edits { proposal, edits }: Edits) -> Result<String> {

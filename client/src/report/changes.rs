@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use api::proposals::answers::ProposalDetails;
 use model::sentence::truncate_quote;
 
 use super::quote;
-use crate::api::answers::Proposal;
 
 /// About a line on each side of the changed words, which is enough to find and to quote them.
 const CONTEXT_CHARS: usize = 80;
@@ -21,7 +21,7 @@ struct Change<'a> {
 }
 
 /// `text` is the newer side.
-pub fn all(proposal: &Proposal, (from, to): (&str, &str), (diff, text): (&str, &str)) -> String {
+pub fn all(proposal: &ProposalDetails, (from, to): (&str, &str), (diff, text): (&str, &str)) -> String {
     let [added, removed] = ['+', '-'].map(|sign| diff.lines().filter(|line| line.starts_with(sign)).count());
     let summary = if diff.is_empty() {
         format!("Nothing changes from {} to {}.", side(from), side(to))

@@ -1,13 +1,16 @@
 //! What holds for a design today, and the record of one merge.
 
+use api::designs::answers::ProposalItem;
+use api::designs::record::{DecisionRecord, FollowUpItem, OpenThread, VoteItem};
+use api::standing::answers::{
+    AmendmentItem, CorrectionItem, DesignStanding, FirstDecisionItem, RefusalItem, RetirementItem, RiskItem, SummaryItem,
+};
+use api::standing::brief::{EndItem, StandingItem};
 use model::sentence::{join_with_others, truncate_quote};
 use render::strip_mentions;
 
-use super::{day, paragraphs, person, review, said, words};
-use crate::api::answers::{ListedProposal, is_open};
-use crate::api::decisions::{
-    Amendment, Correction, End, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Summary, Today, Vote,
-};
+use super::{paragraphs, person, review, said, words};
+use crate::api::answers::is_open;
 use crate::name::TextName;
 use crate::overview::Overview;
 
@@ -41,10 +44,10 @@ impl Detail {
 
 pub fn overview(overview: &Overview, detail: Detail) -> String {
     let Overview { number, standing, proposals, proposal } = overview;
-    let Standing { decision, refusal, risks, follow_ups, amendments, .. } = &**standing;
+    let DesignStanding { decision, refusal, risks, follow_ups, amendments, .. } = &**standing;
     let (is_full, has_ended) = (detail == Detail::Full, matches!(overview.state(), "superseded" | "withdrawn"));
-    let is_other = |one: &&ListedProposal| is_open(&one.state) && proposal.as_ref().is_none_or(|shown| shown.number != one.number);
-    let open = |one: &ListedProposal| detail.said(&format!("D-{number}/P-{} “{}”, {}", one.number, one.title, words(&one.state)), &one.why);
+    let is_other = |one: &&ProposalItem| is_open(&one.state) && proposal.as_ref().is_none_or(|shown| shown.number != one.number);
+    let open = |one: &ProposalItem| detail.said(&format!("D-{number}/P-{} “{}”, {}", one.number, one.title, words(&one.state)), &one.why);
     // A refusal has said all that there is to say about its proposal.
     let proposal = proposal.as_ref().filter(|one| refusal.as_ref().is_none_or(|refusal| refusal.proposal != one.number)).map(|one| {
         let why = proposals.iter().find(|listed| listed.number == one.number && !listed.why.trim().is_empty());
@@ -54,7 +57,7 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
     let earlier_summary = standing.earlier_summary.as_ref().filter(|one| decision.as_ref().is_none_or(|first| one.version > first.version));
     let parts = [
         Some(state(overview, detail)),
-        standing.today.as_ref().and_then(progress),
+        progress(&standing.standing),
         standing.current_summary.as_ref().map(|one| summarised(if has_ended { "Last summary" } else { "Current summary" }, one, detail)),
         decision.as_ref().map(|decision| first_decision(decision, detail)),
         earlier_summary.map(|one| summarised("Earlier summary", one, detail)),
@@ -70,7 +73,7 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
     paragraphs(parts.into_iter().flatten(), "")
 }
 
-fn where_to_read_on(design: i32, decision: &FirstDecision) -> String {
+fn where_to_read_on(design: i32, decision: &FirstDecisionItem) -> String {
     if decision.imported {
         "It was decided elsewhere, so read its text for what was decided and why.".into()
     } else {
@@ -93,9 +96,8 @@ pub fn text_below(overview: &Overview, part: Option<TextName>, revision: Option<
 }
 
 fn state(overview: &Overview, detail: Detail) -> String {
-    let Standing { title, state_reason, successor, moved_to, archived, today, .. } = &*overview.standing;
-    let end = today.as_ref().and_then(|today| today.end.as_ref());
-    let successor = end.map_or(*successor, |end| end.successor).map_or_default(|number| format!(" by D-{number}"));
+    let DesignStanding { title, state_reason, moved_to, archived, standing, .. } = &*overview.standing;
+    let successor = standing.end.as_ref().and_then(|end| end.successor).map_or_default(|number| format!(" by D-{number}"));
     let place = match moved_to {
         Some(there) => format!(", and has moved to {there}"),
         None if *archived => ", and archived".into(),
@@ -106,9 +108,9 @@ fn state(overview: &Overview, detail: Detail) -> String {
 }
 
 /// Says who ended the design, what is built, and what is due.
-fn progress(Today { version, end, built, review_by, overdue, .. }: &Today) -> Option<String> {
-    let ended = end.as_ref().and_then(|End { by, at, .. }| {
-        Some(format!("{} ended it on {}. What follows held until then.", person(by.as_ref()?), day(at.as_ref()?)))
+fn progress(StandingItem { version, end, built, review_by, overdue, .. }: &StandingItem) -> Option<String> {
+    let ended = end.as_ref().and_then(|EndItem { by, at, .. }| {
+        Some(format!("{} ended it on {}. What follows held until then.", person(by.as_ref()?), at.as_ref()?.date()))
     });
     let built = built.as_ref().filter(|built| built.version < *version);
     let built = built.map(|built| format!("Version {} is built. Version {version} is not marked as built.", built.version));
@@ -117,31 +119,32 @@ fn progress(Today { version, end, built, review_by, overdue, .. }: &Today) -> Op
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-fn first_decision(FirstDecision { summary, approvers, imported, at, .. }: &FirstDecision, detail: Detail) -> String {
+fn first_decision(FirstDecisionItem { summary, approvers, imported, at, .. }: &FirstDecisionItem, detail: Detail) -> String {
     let lead = match (imported, approvers.is_empty()) {
-        (true, _) => format!("Imported as accepted on {}, without votes", day(at)),
-        (false, true) => format!("Decided on {}", day(at)),
-        (false, false) => format!("Decided on {}, approved by {}", day(at), join_with_others(approvers.clone(), 0)),
+        (true, _) => format!("Imported as accepted on {}, without votes", at.date()),
+        (false, true) => format!("Decided on {}", at.date()),
+        (false, false) => format!("Decided on {}, approved by {}", at.date(), join_with_others(approvers.clone(), 0)),
     };
     detail.said(&lead, summary)
 }
 
-fn summarised(label: &str, Summary { words, version, by, at }: &Summary, detail: Detail) -> String {
-    detail.said(&format!("{label}, as of version {version} on {}, written by {by}. No approval covers it", day(at)), words)
+fn summarised(label: &str, SummaryItem { words, version, by, at, .. }: &SummaryItem, detail: Detail) -> String {
+    detail.said(&format!("{label}, as of version {version} on {}, written by {by}. No approval covers it", at.date()), words)
 }
 
-fn refused(Refusal { closed_as, reason, by, imported, at, .. }: &Refusal, detail: Detail) -> String {
+fn refused(RefusalItem { closed_as, reason, by, imported, at, .. }: &RefusalItem, detail: Detail) -> String {
     let how = if *imported { format!("Imported as {closed_as}") } else { format!("{by} {closed_as} it") };
-    detail.said(&format!("{how} on {}", day(at)), reason)
+    detail.said(&format!("{how} on {}", at.date()), reason)
 }
 
-fn risk(Risk { words, by, at, retired }: &Risk, detail: Detail) -> String {
+fn risk(RiskItem { words, by, at, retired, .. }: &RiskItem, detail: Detail) -> String {
     let by = if by.is_empty() { String::new() } else { format!(", raised by {by}") };
-    let end = |Retirement { by, reason, at }: &Retirement| format!("\n\n{}", said(&format!("{by} retired it on {}", day(at)), reason));
-    detail.said(&format!("Accepted on {}{by}", day(at)), words) + &retired.as_ref().map_or_default(end)
+    let end =
+        |RetirementItem { by, reason, at }: &RetirementItem| format!("\n\n{}", said(&format!("{by} retired it on {}", at.date()), reason));
+    detail.said(&format!("Accepted on {}{by}", at.date()), words) + &retired.as_ref().map_or_default(end)
 }
 
-fn follow_up(FollowUp { words, person, due, overdue, done }: &FollowUp, detail: Detail) -> String {
+fn follow_up(FollowUpItem { words, person, due, overdue, done, .. }: &FollowUpItem, detail: Detail) -> String {
     let state = match (done, overdue) {
         (true, _) => "done",
         (false, true) => "overdue",
@@ -150,24 +153,22 @@ fn follow_up(FollowUp { words, person, due, overdue, done }: &FollowUp, detail: 
     detail.said(&format!("{}, by {due}, {state}", person.as_ref().map_or("Nobody yet", |person| &person.name)), words)
 }
 
-fn amendment(design: i32, Amendment { version, title, summary, by, at }: &Amendment, detail: Detail) -> String {
-    detail.said(&format!("D-{design}@v{version} “{title}”, by {by} on {}", day(at)), summary)
+fn amendment(design: i32, AmendmentItem { version, title, summary, by, at, .. }: &AmendmentItem, detail: Detail) -> String {
+    detail.said(&format!("D-{design}@v{version} “{title}”, by {by} on {}", at.date()), summary)
 }
 
 /// Says why one merge's words may no longer hold.
-fn since_then(design: i32, version: i32, today: &Today) -> Option<String> {
+fn since_then(design: i32, version: i32, today: &StandingItem) -> Option<String> {
     let amended = (today.version > version).then(|| format!("D-{design} was amended since. Version {} is the newest.", today.version));
     today.notice.as_ref().map(|notice| said(&format!("D-{design} no longer holds"), notice)).or(amended)
 }
 
-pub fn merge(
-    design: i32,
-    Merge { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, current_summary, standing, corrections }: &Merge,
-) -> String {
+pub fn merge(design: i32, record: &DecisionRecord) -> String {
+    let DecisionRecord { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, standing, .. } = record;
     let how = if imported.is_some() { "imported it".into() } else { format!("merged P-{proposal}") };
-    let lead = format!("D-{design}@v{version} “{title}”: {} {how} on {}", person(by), day(at));
-    let vote = |Vote { by, revision, verdict, summary }: &Vote| review(by, verdict, *revision, summary);
-    let open = |OpenThread { quote, fate, words: outcome }: &OpenThread| {
+    let lead = format!("D-{design}@v{version} “{title}”: {} {how} on {}", person(by), at.date());
+    let vote = |VoteItem { by, revision, verdict, summary, .. }: &VoteItem| review(by, verdict, *revision, summary);
+    let open = |OpenThread { quote, fate, words: outcome, .. }: &OpenThread| {
         let lead = match fate.as_deref() {
             Some("risk") => "Accepted as a risk",
             Some("follow_up") => "Became a follow-up",
@@ -178,13 +179,14 @@ pub fn merge(
         said(lead, outcome.as_deref().unwrap_or_default()) + &passage
     };
     let others = open_threads.iter().filter(|thread| risks.is_empty() || thread.fate.as_deref() != Some("risk"));
-    let corrected =
-        |Correction { earlier, by, at }: &Correction| said(&format!("{by} corrected a summary on {}. It read", day(at)), earlier);
+    let corrected = |CorrectionItem { earlier, by, at, .. }: &CorrectionItem| {
+        said(&format!("{by} corrected a summary on {}. It read", at.date()), earlier)
+    };
     let parts = [
-        standing.as_ref().and_then(|today| since_then(design, *version, today)),
+        since_then(design, *version, standing),
         Some(said(&lead, summary.as_deref().unwrap_or_default())),
-        current_summary.as_ref().map(|one| summarised("Summary", one, Detail::Full)),
-        Detail::Full.list("Corrections", corrections.iter().map(corrected)),
+        record.current_summary.as_ref().map(|one| summarised("Summary", one, Detail::Full)),
+        Detail::Full.list("Corrections", record.corrections.iter().map(corrected)),
         Detail::Full.list("Reviews, oldest first", votes.iter().map(vote)),
         Detail::Full.list("Risks", risks.iter().map(|one| risk(one, Detail::Full))),
         Detail::Full.list("Threads that were open", others.map(open)),

@@ -1,25 +1,25 @@
 //! How passages came to be.
 
+use api::why::answers::{PassageEvent, PassageItem};
 use model::sentence::truncate_quote;
 use render::strip_mentions;
 
-use super::{day, paragraphs, person, quote, said};
-use crate::api::decisions::{Passage, PassageEvent};
+use super::{paragraphs, person, quote, said};
 
 /// A long passage or comment must not crowd out the others.
 const MAX_QUOTED_CHARS: usize = 600;
 
-pub fn passages(all: &[Passage]) -> String {
+pub fn passages(all: &[PassageItem]) -> String {
     paragraphs(all.iter().flat_map(passage), "No amendment, discussion or other proposal is about these words.")
 }
 
-fn passage(Passage { line, words, history }: &Passage) -> Vec<String> {
+fn passage(PassageItem { line, passage: words, history }: &PassageItem) -> Vec<String> {
     let place = line.map_or_else(|| "The whole text".into(), |line| format!("Line {line} of the accepted text"));
     let words = words.as_deref().filter(|words| !words.is_empty()).map(|words| format!("\n{}", quote(&cut(words))));
     [format!("## {place}{}", words.unwrap_or_default())].into_iter().chain(history.iter().map(event)).collect()
 }
 
-fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated, comments }: &PassageEvent) -> String {
+fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated, comments, .. }: &PassageEvent) -> String {
     let what = match kind.as_str() {
         "amended" => "Amended by",
         "proposed" => "A change that is still open, proposed by",
@@ -29,7 +29,7 @@ fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated,
         _ => "Asked by",
     };
     let note = if *outdated { ", about words that have changed since" } else { "" };
-    let lead = said(&format!("{what} {} in P-{proposal} on {}{note}", person(by), day(at)), &cut(reason.as_deref().unwrap_or_default()));
+    let lead = said(&format!("{what} {} in P-{proposal} on {}{note}", person(by), at.date()), &cut(reason.as_deref().unwrap_or_default()));
     let comments = comments.iter().map(|comment| said(&person(&comment.by), &cut(&strip_mentions(&comment.body))));
     let sides = [('-', before), ('+', after)].into_iter().filter_map(|(sign, text)| Some((sign, text.as_deref()?)));
     let sides: Vec<String> = sides.filter(|(_, text)| !text.is_empty()).map(|(sign, text)| format!("{sign} {}", cut(text))).collect();

@@ -1,17 +1,19 @@
 //! Lists of designs.
 
+use api::designs::answers::{CorrectedWord, DesignItem, DesignList};
+use api::search::RelatedItem;
+use api::standing::brief::StandingItem;
 use model::sentence::{strip_tags, truncate_quote};
 
-use crate::api::decisions::{RelatedDesign, Today};
-use crate::api::search::{Correction, Designs, ListedDesign};
+use crate::api::answers::{listed_state, state_word};
 
 /// Enough to tell whether a design is worth reading.
 const MAX_DECISION_CHARS: usize = 300;
 
 const NONE_FOUND: &str = "No similar decided design was found. Only words are compared, so also search for the subject in other terms.";
 
-pub fn designs(Designs { items, next, corrections }: &Designs) -> String {
-    let correction = |Correction { typed, used }: &Correction| {
+pub fn designs(DesignList { items, next, corrections, .. }: &DesignList) -> String {
+    let correction = |CorrectedWord { typed, used }: &CorrectedWord| {
         format!("Searched for “{used}” instead of “{typed}”. To search for what you typed, use the option `exact`.")
     };
     let empty = (items.is_empty() && next.is_none()).then(|| "No design matches.".to_owned());
@@ -20,28 +22,28 @@ pub fn designs(Designs { items, next, corrections }: &Designs) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-fn design(design: &ListedDesign) -> String {
-    let ListedDesign { number, title, hits, decision, missing, .. } = design;
-    let missing = if missing.is_empty() { String::new() } else { format!(", lacks: {}", missing.join(", ")) };
+fn design(design: &DesignItem) -> String {
+    let DesignItem { number, title, hits, decision, missing, .. } = design;
+    let missing = missing.as_ref().filter(|words| !words.is_empty()).map_or_default(|words| format!(", lacks: {}", words.join(", ")));
     let decision = decision.as_deref().filter(|_| hits.iter().all(|hit| hit.kind != "decision")).and_then(decided);
     let hits = hits
         .iter()
         .filter(|hit| hit.kind != "title")
         .map(|hit| format!("  > {}{}: {}", hit.kind, proposal_in(&hit.link), plain(&hit.snippet)));
-    [format!("- D-{number} “{title}” ({}){missing}", design.state())]
+    [format!("- D-{number} “{title}” ({}){missing}", listed_state(design))]
         .into_iter()
-        .chain(lead(design.standing.as_ref(), design.today.as_deref()))
+        .chain(lead(&design.standing, design.today.as_deref()))
         .chain(decision)
         .chain(hits)
         .collect::<Vec<_>>()
         .join("\n")
 }
 
-pub fn related(designs: &[RelatedDesign]) -> String {
-    let row = |design: &RelatedDesign| {
-        [format!("- D-{} “{}” ({})", design.number, design.title, design.state())]
+pub fn related(designs: &[RelatedItem]) -> String {
+    let row = |design: &RelatedItem| {
+        [format!("- D-{} “{}” ({})", design.number, design.title, state_word(&design.state, design.closed_as.as_deref(), false))]
             .into_iter()
-            .chain(lead(design.standing.as_ref(), design.today.as_deref()))
+            .chain(lead(&design.standing, design.today.as_deref()))
             .chain(decided(&design.decision))
     };
     let rows: Vec<String> = designs.iter().flat_map(row).collect();
@@ -49,8 +51,8 @@ pub fn related(designs: &[RelatedDesign]) -> String {
 }
 
 /// Returns why the design no longer holds, and then the words of an amended design.
-fn lead(standing: Option<&Today>, words: Option<&str>) -> impl Iterator<Item = String> + use<> {
-    let notice = standing.and_then(|standing| standing.notice.as_deref());
+fn lead(standing: &StandingItem, words: Option<&str>) -> impl Iterator<Item = String> + use<> {
+    let notice = standing.notice.as_deref();
     let label = if notice.is_some() { "until then" } else { "today" };
     let notice = notice.and_then(|notice| decided(&format!("no longer holds: {notice}")));
     notice.into_iter().chain(words.and_then(|words| decided(&format!("{label}: {words}"))))

@@ -1,9 +1,11 @@
 //! Where a review stands, and what that means for the reader.
 
+use api::proposals::answers::NextStepItem;
+use api::reviews::answers::RequestItem;
 use model::sentence::{strip_tags, truncate_quote};
 
 use super::{paragraphs, person, proposal, review, said};
-use crate::api::answers::{NextStep, Request};
+use crate::api::answers::newest_revision;
 use crate::turn::ReviewState;
 
 /// `points` are the standing's threads, already written.
@@ -17,7 +19,7 @@ pub fn standing(standing: &ReviewState, points: Vec<String>) -> String {
 /// Returns the step that the proposal's page shows to this account, and which part of it is left to a person.
 pub fn next_step(standing: &ReviewState) -> Option<String> {
     if standing.is_asked {
-        let asked = format!("You are asked to review revision {}.", standing.proposal.newest_revision());
+        let asked = format!("You are asked to review revision {}.", newest_revision(&standing.proposal));
         let work = if standing.has_commented {
             "Your comments are posted."
         } else {
@@ -26,7 +28,7 @@ pub fn next_step(standing: &ReviewState) -> Option<String> {
         let lead = format!("{asked} {work} The request stays open until a person approves or requests changes at the URL above.");
         return Some(paragraphs([lead].into_iter().chain(standing.request.iter().flat_map(request)), ""));
     }
-    let NextStep { step, yours, sentence } = standing.proposal.next.as_ref()?;
+    let NextStepItem { step, yours, sentence } = standing.proposal.next.as_ref()?;
     let advice = match step.as_str() {
         _ if !yours => "",
         "ask_reviewer" => {
@@ -39,7 +41,7 @@ pub fn next_step(standing: &ReviewState) -> Option<String> {
     Some(format!("{sentence}.{advice}"))
 }
 
-fn request(Request { by, note_html, sections, due }: &Request) -> Vec<String> {
+fn request(RequestItem { by, note_html, sections, due }: &RequestItem) -> Vec<String> {
     let note = truncate_quote(&strip_tags(note_html), usize::MAX);
     let parts = [(format!("{} wrote", person(by)), note), ("The sections to read".into(), sections.join("\n"))];
     let parts = parts.iter().filter(|(_, words)| !words.is_empty()).map(|(lead, words)| said(lead, words));

@@ -1,6 +1,7 @@
 //! An operation's place in the REST API. The server makes both the route and its OpenAPI description from it.
 //!
 //! REST has output types of its own, in the `answers` modules, so that the data of pages can change without breaking a client.
+//! Quorum's own client reads the same types. It may be older than the server, so they ignore unknown fields, and hold an enum as a string.
 
 use std::any::Any;
 
@@ -89,6 +90,11 @@ impl Answer {
 
 fn write<O: Operation, Body: From<O::Output> + Serialize>(output: Box<dyn Any + Send>) -> serde_json::Result<Vec<u8>> {
     serde_json::to_vec(&Body::from(*output.downcast().expect("an operation is answered with its own output")))
+}
+
+/// Returns the word that stands for a value of an enum in JSON.
+pub(crate) fn word(value: impl Serialize) -> String {
+    serde_json::json!(value).as_str().expect("an enum without fields is written as a string").to_owned()
 }
 
 /// Converts each item to its form in an answer.

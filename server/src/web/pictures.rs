@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api::pictures::PictureAdded;
 use axum::body::Bytes;
 use axum::extract::rejection::BytesRejection;
 use axum::extract::{Path, Query, State};
@@ -21,7 +22,6 @@ use utoipa::IntoParams;
 
 use super::error::Problem;
 use super::request_context::BrowserRequest;
-use super::rest::PictureAdded;
 use super::state::AppState;
 
 mod attachments;

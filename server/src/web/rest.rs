@@ -5,7 +5,6 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
 use http::{HeaderName, HeaderValue, StatusCode};
-pub use pictures::PictureAdded;
 use problem::Problem;
 use serde_json::{Value, json};
 pub(super) use shape::method_and_path;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use api::designs::answers::ProposalRef;
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
-use crate::api::answers::ProposalRef;
 use crate::api::{Api, DesignRef};
 use crate::cli::connection::Connection;
 use crate::cli::files::{JoinedText, LinkedFile};

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use api::designs::answers::ProposalRef;
 use archive::ExchangedText;
 use archive::descent::{file_hash, lacks_changes};
 
@@ -9,7 +10,6 @@ use super::git::{GitState, Writes};
 use super::mistakes;
 use super::proof::{Candidates, as_written};
 use crate::Result;
-use crate::api::answers::ProposalRef;
 use crate::cli::checkout::Link;
 use crate::cli::files::Files;
 use crate::cli::identity::link::find_proposal;

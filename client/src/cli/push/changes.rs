@@ -1,9 +1,10 @@
 //! Tells what a push has changed, or would remove.
 
+use api::proposals::answers::ProposalDetails;
 use serde_json::json;
 
 use crate::api::Api;
-use crate::api::answers::{Proposal, WithJson};
+use crate::api::answers::WithJson;
 use crate::cli::checkout::Link;
 use crate::cli::files::Files;
 use crate::cli::output::{Exit, Output};
@@ -24,7 +25,7 @@ pub struct Changes {
 }
 
 pub async fn describe(api: &Api, link: &Link, Changes { diff, is_new, is_renamed, pictures }: Changes) -> Result<Output> {
-    let proposal: Option<WithJson<Proposal>> = match link.proposal {
+    let proposal: Option<WithJson<ProposalDetails>> = match link.proposal {
         Some(proposal) => Some(api.get(&format!("/proposals/{}", proposal.id)).await?),
         None => None,
     };

@@ -2,8 +2,9 @@
 
 use std::path::PathBuf;
 
+use api::designs::record::DesignDetails;
+
 use super::Push;
-use crate::api::answers::Design;
 use crate::cli::checkout::{Checkout, Link};
 use crate::cli::connection::Connection;
 use crate::cli::files::LinkedFile;
@@ -65,7 +66,7 @@ async fn leave_design(connection: &Connection, checkout: &mut Checkout, mut link
     let is_other = mistake.is_some_and(|mistake| mistake.code == "unrelated");
     let (file, design) = (link.files[0].path.display(), link.design);
     // A rewrite of a restricted design must not reach the whole team before `unlink` has warned of that.
-    let is_open = api.get::<Design>(&link.place().path()).await.is_ok_and(|design| !design.restricted);
+    let is_open = api.get::<DesignDetails>(&link.place().path()).await.is_ok_and(|design| !design.restricted);
     if !(is_other && (is_open || push.start.restricted)) {
         return Err(Error::usage(format!("{file} is the file of D-{design}. Run “quorum unlink {file}” first.")));
     }

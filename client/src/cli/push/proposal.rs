@@ -1,10 +1,12 @@
 //! The proposal that a push goes to.
 
+use api::designs::answers::ProposalRef;
+use api::designs::record::DesignDetails;
+use api::proposals::answers::ProposalDetails;
 use serde_json::json;
 
 use super::Push;
 use crate::api::Api;
-use crate::api::answers::{Design, Proposal, ProposalRef};
 use crate::cli::checkout::Link;
 use crate::io::warn;
 use crate::{Error, Result};
@@ -12,7 +14,7 @@ use crate::{Error, Result};
 /// Takes a closed proposal's changes as the files' own, so that they go into a new one and undo nothing that was accepted since.
 pub async fn leave_closed_proposal(api: &Api, link: &mut Link) -> Result<()> {
     let Some(proposal) = link.proposal else { return Ok(()) };
-    if api.get::<Proposal>(&format!("/proposals/{}", proposal.id)).await?.state != "closed" {
+    if api.get::<ProposalDetails>(&format!("/proposals/{}", proposal.id)).await?.state != "closed" {
         return Ok(());
     }
     if api.proposal_text(proposal, None).await? != link.base {
@@ -25,10 +27,10 @@ pub async fn leave_closed_proposal(api: &Api, link: &mut Link) -> Result<()> {
 /// Returns `None` if the change needs a new proposal.
 pub async fn open_proposal(api: &Api, link: &Link) -> Result<Option<ProposalRef>> {
     let Some(proposal) = link.proposal else { return Ok(None) };
-    match api.get::<Proposal>(&format!("/proposals/{}", proposal.id)).await?.state.as_str() {
+    match api.get::<ProposalDetails>(&format!("/proposals/{}", proposal.id)).await?.state.as_str() {
         "merged" => Ok(None),
         "closed" => {
-            let is_accepted = api.get::<Design>(&link.place().path()).await?.version > 0;
+            let is_accepted = api.get::<DesignDetails>(&link.place().path()).await?.version > 0;
             let other = if is_accepted { format!(", or start a new proposal with --design D-{}", link.design) } else { String::new() };
             Err(Error::new("not-open", format!("{} is closed. Reopen it on its page{other}.", link.name())))
         }
@@ -40,7 +42,7 @@ pub async fn propose(api: &Api, link: &Link, push: &Push, key: &str) -> Result<P
     let path = link.place().path();
     let title = match &push.title {
         Some(title) => title.clone(),
-        None => api.get::<Design>(&path).await?.title,
+        None => api.get::<DesignDetails>(&path).await?.title,
     };
     api.create(&format!("{path}/proposals"), json!({ "title": title, "why": push.why }), Some(key)).await
 }
@@ -52,7 +54,7 @@ pub async fn retitle(api: &Api, link: &Link, title: &str) -> Result<bool> {
         return Ok(false);
     };
     let path = format!("/proposals/{}", open.id);
-    let is_new = api.get::<Proposal>(&path).await?.title != title.trim();
+    let is_new = api.get::<ProposalDetails>(&path).await?.title != title.trim();
     if is_new {
         api.post::<()>(&format!("{path}/title"), json!({ "title": title })).await?;
     }

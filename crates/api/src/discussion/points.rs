@@ -76,10 +76,10 @@ pub struct Posted {
 }
 
 /// The threads of one review.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PostedList {
     /// In the order of the request.
-    items: Vec<Posted>,
+    pub items: Vec<Posted>,
 }
 
 impl From<Vec<Posted>> for PostedList {

@@ -53,19 +53,19 @@ impl From<CodeGate> for PullRequestGate {
 }
 
 /// A pull request that names a design.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PullRequestItem {
     /// Such as `acme/ledger#7`.
-    name: String,
-    title: String,
+    pub name: String,
+    pub title: String,
     /// Its page at the code host.
-    url: Option<String>,
+    pub url: Option<String>,
     /// `open`, `merged` or `closed`.
-    state: &'static str,
+    pub state: String,
 }
 
 impl From<PullRequest> for PullRequestItem {
     fn from(PullRequest { name, title, url, state, .. }: PullRequest) -> Self {
-        Self { name, title, url, state: state.as_str() }
+        Self { name, title, url, state: state.as_str().into() }
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use model::ids::ProposalId;
 use model::page::Page;
+use model::picture::PictureName;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -103,15 +104,32 @@ pub struct ProposalPictures {
     pub pictures: BTreeMap<String, String>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ChangedProposal {
     /// 2 for P-2.
-    proposal: i32,
+    pub proposal: i32,
 }
 
 impl From<i32> for ChangedProposal {
     fn from(proposal: i32) -> Self {
         Self { proposal }
+    }
+}
+
+/// A stored picture.
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+pub struct PictureAdded {
+    /// The URL to use in a text: `![Description](/pictures/…)`.
+    pub address: String,
+    /// In pixels.
+    pub width: u32,
+    /// In pixels.
+    pub height: u32,
+}
+
+impl From<&PictureName> for PictureAdded {
+    fn from(name: &PictureName) -> Self {
+        Self { address: name.url(), width: name.width, height: name.height }
     }
 }
 

@@ -1,9 +1,8 @@
 //! Ranked search, and the earlier decisions that resemble a proposal.
 
 use model::ids::ProposalId;
-use model::proposal::ClosedAs;
 use model::search::{EarlierDecision, SearchResults};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::rest::Route::Get;
@@ -36,10 +35,10 @@ operations! {
 }
 
 /// The decided designs that resemble a proposal.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RelatedList {
     /// Most alike first. Empty without a good match.
-    items: Vec<RelatedItem>,
+    pub items: Vec<RelatedItem>,
 }
 
 impl From<Vec<EarlierDecision>> for RelatedList {
@@ -49,28 +48,28 @@ impl From<Vec<EarlierDecision>> for RelatedList {
 }
 
 /// A decided design that resembles a proposal.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RelatedItem {
     /// The design's number: 12 for D-12.
-    number: i32,
+    pub number: i32,
     /// The design's title.
-    title: String,
-    standing: StandingItem,
+    pub title: String,
+    pub standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// `rejected` or `deferred` if it was closed that way, otherwise null.
-    closed_as: Option<&'static str>,
+    pub closed_as: Option<String>,
     /// Its founding decision, or why it was rejected or deferred. Where none was written, the start of its text.
-    decision: String,
+    pub decision: String,
     /// If it was amended: its current summary, or else what its newest amendment changed. No approval covers these words.
-    today: Option<String>,
+    pub today: Option<String>,
     /// When it was decided.
     #[serde(with = "time::serde::rfc3339")]
-    decided: OffsetDateTime,
+    pub decided: OffsetDateTime,
     /// The path of its page.
-    link: String,
+    pub link: String,
     /// How alike the two texts are, from 0 to 1.
-    score: f64,
+    pub score: f64,
 }
 
 impl From<EarlierDecision> for RelatedItem {
@@ -79,8 +78,8 @@ impl From<EarlierDecision> for RelatedItem {
             number,
             title,
             standing: standing.into(),
-            state: state.as_str(),
-            closed_as: closed_as.map(ClosedAs::as_str),
+            state: state.as_str().into(),
+            closed_as: closed_as.map(|closed_as| closed_as.as_str().into()),
             decision,
             today,
             decided: at,

@@ -2,7 +2,7 @@
 
 use model::practice::{ChecklistSummary, DesignKind};
 use model::template::{TemplateList, TemplateSummary, TemplateText};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::rest::Route::Get;
 use crate::rest::{Answer, ToSchema};
@@ -51,30 +51,30 @@ operations! {
 }
 
 /// What a new design can start with.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct Templates {
     /// The team's templates by name, and then the built-in ones.
-    items: Vec<TemplateItem>,
-    checklists: Vec<ChecklistItem>,
+    pub items: Vec<TemplateItem>,
+    pub checklists: Vec<ChecklistItem>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct TemplateItem {
-    key: String,
-    name: String,
-    built_in: bool,
+    pub key: String,
+    pub name: String,
+    pub built_in: bool,
     /// The `id` of the checklist that its designs get.
-    checklist: Option<String>,
+    pub checklist: Option<String>,
     /// The headings of its main sections.
-    sections: Vec<String>,
+    pub sections: Vec<String>,
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ChecklistItem {
-    id: String,
-    name: String,
+    pub id: String,
+    pub name: String,
     /// How many it asks.
-    questions: usize,
+    pub questions: usize,
 }
 
 impl From<TemplateList> for Templates {
@@ -92,15 +92,15 @@ impl From<TemplateList> for Templates {
 }
 
 /// A template with its text.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct TemplateDetails {
-    key: String,
-    name: String,
-    built_in: bool,
+    pub key: String,
+    pub name: String,
+    pub built_in: bool,
     /// The `id` of the checklist that its designs get.
-    checklist: Option<String>,
+    pub checklist: Option<String>,
     /// Prompts are HTML comments.
-    markdown: String,
+    pub markdown: String,
 }
 
 impl From<TemplateText> for TemplateDetails {

@@ -10,10 +10,10 @@ use crate::rest::ToSchema;
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct PersonRef {
     /// Null for a former member.
-    id: Option<Uuid>,
-    name: String,
+    pub id: Option<Uuid>,
+    pub name: String,
     /// The name of the token that it came by. Null if it came from a browser.
-    via: Option<String>,
+    pub via: Option<String>,
 }
 
 impl From<Person> for PersonRef {

@@ -1,7 +1,7 @@
 //! The endpoints that take or give a Markdown file instead of JSON.
 
 use api::designs::GetDesign;
-use api::designs::answers::ProposalRef;
+use api::designs::answers::{CreatedDesign, ProposalRef};
 use api::proposals::GetProposal;
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request, State};
@@ -12,7 +12,7 @@ use model::error::AppError;
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use model::source;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use service::{DesignRequest, Service};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
@@ -92,20 +92,6 @@ impl<S: Send + Sync> FromRequest<S> for ImportBody {
         let charset = kind.get_param("charset").map(|name| name.as_str());
         Ok(Self(DesignRequest { title, markdown: Some(to_utf8(&bytes, charset)?), template, checklist, restricted }))
     }
-}
-
-/// A newly created design.
-#[derive(Serialize, ToSchema)]
-struct CreatedDesign {
-    /// The design's number: 12 for D-12.
-    number: i32,
-    /// Its first proposal, which holds the live text.
-    proposal: ProposalRef,
-    /// Possible problems in the text. It was imported anyway.
-    warnings: Vec<String>,
-    /// Present if it was created restricted.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    restricted: bool,
 }
 
 /// Create a design from Markdown or from a template. It starts as a proposal.

@@ -1,12 +1,11 @@
 //! Uploading and downloading a team's pictures.
 
+use api::pictures::PictureAdded;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::extract::rejection::BytesRejection;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
-use model::picture::PictureName;
-use serde::Serialize;
 use service::Service;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -26,23 +25,6 @@ struct File(());
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(add_picture)).routes(routes!(get_picture))
-}
-
-/// A stored picture.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct PictureAdded {
-    /// The URL to use in a text: `![Description](/pictures/…)`.
-    address: String,
-    /// In pixels.
-    width: u32,
-    /// In pixels.
-    height: u32,
-}
-
-impl From<&PictureName> for PictureAdded {
-    fn from(name: &PictureName) -> Self {
-        Self { address: name.url(), width: name.width, height: name.height }
-    }
 }
 
 /// Upload a picture for use in the team's texts.

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use api::designs::record::DecisionRecord;
 use archive::{AcceptedFile, PictureFile, Row, Source, decode, export};
 use model::source::{self, ImportedFile};
 
 use super::Run;
 use crate::Result;
-use crate::api::answers::DecisionRecord;
 use crate::api::{Api, DesignRef, unexpected};
 use crate::name::TextName;
 

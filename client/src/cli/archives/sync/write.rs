@@ -5,6 +5,7 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::PathBuf;
 
+use api::proposals::answers::ProposalDetails;
 use archive::decode;
 use model::file_path;
 use model::picture::MappedPicture;
@@ -12,7 +13,6 @@ use model::source;
 
 use super::versions::{Snapshot, Version};
 use super::{Outcome, Run};
-use crate::api::answers::Proposal;
 use crate::api::{DesignRef, unexpected};
 use crate::cli::files::resolve;
 use crate::name::TextName;
@@ -135,7 +135,7 @@ impl Run<'_> {
 
     async fn message(&self, place: &DesignRef, Version { accepted, record, .. }: &Version) -> Result<String> {
         let proposal = self.sender.api.find_proposal(place, Some(TextName::Proposal(record.proposal))).await?;
-        let title = self.sender.api.get::<Proposal>(&format!("/proposals/{}", proposal.id)).await?.title;
+        let title = self.sender.api.get::<ProposalDetails>(&format!("/proposals/{}", proposal.id)).await?.title;
         // On one line, nobody's words can pass for a trailer.
         let line = |words: &str| words.split_whitespace().collect::<Vec<_>>().join(" ");
         let (design, version) = (place.design, accepted.version);

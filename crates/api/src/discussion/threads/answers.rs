@@ -2,8 +2,8 @@
 
 use model::ids::ThreadId;
 use model::suggestion::Suggestion;
-use model::thread::{Anchor, Comment, LocatedThread, Outcome};
-use serde::Serialize;
+use model::thread::{Anchor, Comment, LocatedThread};
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -22,10 +22,10 @@ impl From<ThreadId> for Created {
 }
 
 /// A proposal's threads.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ThreadList {
     /// In text order, detached threads last. At most 500.
-    items: Vec<ThreadItem>,
+    pub items: Vec<ThreadItem>,
 }
 
 impl From<Vec<LocatedThread>> for ThreadList {
@@ -35,36 +35,36 @@ impl From<Vec<LocatedThread>> for ThreadList {
 }
 
 /// A thread with its comments.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ThreadItem {
-    id: Uuid,
+    pub id: Uuid,
     #[schema(value_type = enums::ThreadKinds, inline)]
-    kind: &'static str,
+    pub kind: String,
     /// `open`, `answered` (it waits for the person who started it) or `resolved`.
-    state: &'static str,
+    pub state: String,
     /// Whether it is the turn of the token's account.
-    your_turn: bool,
+    pub your_turn: bool,
     /// The passage as it was when the thread began. Empty if the thread is about the whole proposal.
-    quote: String,
+    pub quote: String,
     /// The passage as the live text has it now. Null without a place.
-    passage: Option<String>,
+    pub passage: Option<String>,
     /// The passage's first line in the live text, starting at 1. Null without a place.
-    line: Option<usize>,
+    pub line: Option<usize>,
     /// The heading above the passage. Null without a place, and before the first heading.
-    section: Option<String>,
+    pub section: Option<String>,
     /// The paragraph around the passage. A long one is cut, which `…` marks. Null without a place.
-    paragraph: Option<String>,
+    pub paragraph: Option<String>,
     /// Whether its passage is no longer in the text, and nothing has taken its place.
-    detached: bool,
+    pub detached: bool,
     /// The revision that it was started on.
-    revision: Option<i32>,
-    resolved_by: Option<PersonRef>,
-    assignee: Option<PersonRef>,
+    pub revision: Option<i32>,
+    pub resolved_by: Option<PersonRef>,
+    pub assignee: Option<PersonRef>,
     /// The date of a follow-up, such as `2027-01-31`.
-    due: Option<String>,
-    suggestion: Option<SuggestionItem>,
+    pub due: Option<String>,
+    pub suggestion: Option<SuggestionItem>,
     /// Oldest first.
-    comments: Vec<CommentItem>,
+    pub comments: Vec<CommentItem>,
 }
 
 impl From<LocatedThread> for ThreadItem {
@@ -77,8 +77,8 @@ impl From<LocatedThread> for ThreadItem {
         };
         Self {
             id: thread.id.0,
-            kind: thread.kind.as_str(),
-            state,
+            kind: thread.kind.as_str().into(),
+            state: state.into(),
             your_turn: thread.yours,
             quote: thread.quote,
             passage,
@@ -97,16 +97,16 @@ impl From<LocatedThread> for ThreadItem {
 }
 
 /// The edits that a thread suggests.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct SuggestionItem {
-    by: PersonRef,
+    pub by: PersonRef,
     /// `open`, `accepted`, `rejected` or `withdrawn`.
-    state: &'static str,
+    pub state: String,
     /// Pass it to accept or reject exactly these edits.
-    edition: i32,
+    pub edition: i32,
     /// Whether every passage is unchanged, so that it can be accepted.
-    applies: bool,
-    edits: Vec<crate::texts::TextEdit>,
+    pub applies: bool,
+    pub edits: Vec<crate::texts::TextEdit>,
 }
 
 impl From<Suggestion> for SuggestionItem {
@@ -114,27 +114,27 @@ impl From<Suggestion> for SuggestionItem {
         let applies = suggestion.still_applies();
         let Suggestion { by, state, edition, edits, .. } = suggestion;
         let edits = edits.into_iter().map(|edit| crate::texts::TextEdit { old: edit.original, new: edit.replacement }).collect();
-        Self { by: by.into(), state: state.as_str(), edition, applies, edits }
+        Self { by: by.into(), state: state.as_str().into(), edition, applies, edits }
     }
 }
 
 /// A comment in a thread.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct CommentItem {
-    id: Uuid,
-    by: PersonRef,
+    pub id: Uuid,
+    pub by: PersonRef,
     /// Markdown. It can be empty if there is an outcome.
-    body: String,
+    pub body: String,
     /// `done`, `wont_do` or `not_yet`; from a meeting `agreed`, `risk`, `follow_up` or `parked`.
-    outcome: Option<&'static str>,
+    pub outcome: Option<String>,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
     #[serde(with = "time::serde::rfc3339::option")]
-    edited: Option<OffsetDateTime>,
+    pub edited: Option<OffsetDateTime>,
 }
 
 impl From<Comment> for CommentItem {
     fn from(Comment { id, by, body, outcome, at, edited, .. }: Comment) -> Self {
-        Self { id: id.0, by: by.into(), body, outcome: outcome.map(Outcome::as_str), at, edited }
+        Self { id: id.0, by: by.into(), body, outcome: outcome.map(|outcome| outcome.as_str().into()), at, edited }
     }
 }

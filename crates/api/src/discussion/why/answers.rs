@@ -1,7 +1,7 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
 use model::why::{HistoryEntry, PassageHistory, before_and_after};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -9,10 +9,10 @@ use crate::rest::{PersonRef, ToSchema, all};
 use crate::threads::answers::CommentItem;
 
 /// The passages that have a history.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PassageList {
     /// In text order. Comments on the whole text come first.
-    items: Vec<PassageItem>,
+    pub items: Vec<PassageItem>,
 }
 
 impl From<Vec<PassageHistory>> for PassageList {
@@ -22,14 +22,14 @@ impl From<Vec<PassageHistory>> for PassageList {
 }
 
 /// A sentence, table row or line of code with its history.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PassageItem {
     /// Its line in the accepted text, starting at 1. Null for a comment on the whole text.
-    line: Option<usize>,
+    pub line: Option<usize>,
     /// Its Markdown. Empty where text was deleted, or is proposed to be added.
-    passage: Option<String>,
+    pub passage: Option<String>,
     /// Unanswered questions, then open proposals, then the rest, each newest first.
-    history: Vec<PassageEvent>,
+    pub history: Vec<PassageEvent>,
 }
 
 impl From<PassageHistory> for PassageItem {
@@ -40,39 +40,39 @@ impl From<PassageHistory> for PassageItem {
 }
 
 /// Something that happened to a passage.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct PassageEvent {
     /// `amended`, `proposed` (by an open proposal), `settled` or `left_open` (in a review), `open_question` or `question`.
-    kind: &'static str,
-    by: PersonRef,
+    pub kind: String,
+    pub by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
     /// The version that its proposal became. Null while that is open.
-    version: Option<i32>,
+    pub version: Option<i32>,
     /// 2 for P-2.
-    proposal: i32,
+    pub proposal: i32,
     /// The proposal's title.
-    title: String,
+    pub title: String,
     /// Why the words were changed. Null for a thread.
-    reason: Option<String>,
+    pub reason: Option<String>,
     /// The changed words among their neighbours, as they were. Null for a thread.
-    before: Option<String>,
+    pub before: Option<String>,
     /// The same, as they became.
-    after: Option<String>,
+    pub after: Option<String>,
     /// Whether a later amendment changed the words that this is about, so that it may no longer hold.
-    outdated: bool,
-    thread: Option<Uuid>,
+    pub outdated: bool,
+    pub thread: Option<Uuid>,
     /// The words that the thread was started on.
-    quote: Option<String>,
+    pub quote: Option<String>,
     /// Oldest first.
-    comments: Vec<CommentItem>,
+    pub comments: Vec<CommentItem>,
 }
 
 impl From<HistoryEntry> for PassageEvent {
     fn from(HistoryEntry { kind, by, at, version, proposal, title, reason, change, is_outdated, thread }: HistoryEntry) -> Self {
         let (before, after) = thread.is_none().then(|| before_and_after(&change)).unzip();
         Self {
-            kind: kind.as_str(),
+            kind: kind.as_str().into(),
             by: by.into(),
             at,
             version,

@@ -4,7 +4,7 @@ use model::design::DesignSummary;
 use model::ids::ProposalId;
 use model::lifecycle::{Clearance, PendingProposal};
 use model::page::Page;
-use model::proposal::{ClosedAs, ProposalSummary};
+use model::proposal::ProposalSummary;
 use model::search::{Correction, SearchHit, SearchResult, SearchResults};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
@@ -24,18 +24,18 @@ pub enum DesignListing {
 }
 
 /// One page of designs.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignList {
     /// Most recently changed first, or best match first when searching.
-    items: Vec<DesignItem>,
+    pub items: Vec<DesignItem>,
     /// Pass it as `after` to get the next page. Null on the last page.
-    next: Option<String>,
+    pub next: Option<String>,
     /// With `query`: the number of designs on all pages.
     #[serde(skip_serializing_if = "Option::is_none")]
-    total: Option<u32>,
+    pub total: Option<u32>,
     /// With `query`: the words that were replaced, because nothing that you can read has them.
     #[serde(skip_serializing_if = "Option::is_none")]
-    corrections: Option<Vec<CorrectedWord>>,
+    pub corrections: Option<Vec<CorrectedWord>>,
 }
 
 impl From<DesignListing> for DesignList {
@@ -58,12 +58,12 @@ impl From<DesignListing> for DesignList {
 }
 
 /// A mistyped word of a query.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct CorrectedWord {
     /// The word as it was typed.
-    typed: String,
+    pub typed: String,
     /// The word that was searched for in its place.
-    used: String,
+    pub used: String,
 }
 
 impl From<DesignSummary> for DesignItem {
@@ -72,8 +72,8 @@ impl From<DesignSummary> for DesignItem {
             number: summary.number,
             title: summary.title,
             standing: summary.standing.into(),
-            state: summary.state.as_str(),
-            closed_as: summary.closed_as.map(ClosedAs::as_str),
+            state: summary.state.as_str().into(),
+            closed_as: summary.closed_as.map(|closed_as| closed_as.as_str().into()),
             closed: summary.state == model::design::DesignState::Proposed && summary.proposal.is_none(),
             owner: summary.owner.name,
             open_threads: summary.open_threads,
@@ -91,67 +91,68 @@ impl From<DesignSummary> for DesignItem {
 }
 
 /// A design in a list.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignItem {
     /// The design's number: 12 for D-12.
-    number: i32,
+    pub number: i32,
     /// The design's title.
-    title: String,
-    standing: StandingItem,
+    pub title: String,
+    pub standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.
-    closed_as: Option<&'static str>,
+    pub closed_as: Option<String>,
     /// Whether it is still `proposed` but has no open proposal, as after a rejection.
-    closed: bool,
+    pub closed: bool,
     /// The owner's name.
-    owner: String,
+    pub owner: String,
     /// The number of open threads.
-    open_threads: u32,
+    pub open_threads: u32,
     /// The design's labels, in order.
-    labels: Vec<String>,
+    pub labels: Vec<String>,
     /// Whether it is archived and hidden from lists.
-    archived: bool,
+    pub archived: bool,
     /// Whether its re-check date has passed.
-    overdue: bool,
+    pub overdue: bool,
     /// When it last changed.
     #[serde(with = "time::serde::rfc3339")]
-    changed: OffsetDateTime,
+    pub changed: OffsetDateTime,
     /// When searching, the places that have the words: its title or else its text, a decision, and a thread. Otherwise empty.
-    hits: Vec<DesignHit>,
+    pub hits: Vec<DesignHit>,
     /// Only for a design that came with an archive.
     #[serde(skip_serializing_if = "Option::is_none")]
-    imported: Option<ImportedDesign>,
+    pub imported: Option<ImportedDesign>,
     /// With `query`: its founding decision, or why it was rejected or deferred, if somebody wrote that.
     #[serde(skip_serializing_if = "Option::is_none")]
-    decision: Option<String>,
+    pub decision: Option<String>,
     /// With `query`, if it was amended: its current summary, or else what its newest amendment changed. No approval covers these words.
     #[serde(skip_serializing_if = "Option::is_none")]
-    today: Option<String>,
+    pub today: Option<String>,
     /// With `query`: the words that it lacks.
     #[serde(skip_serializing_if = "Option::is_none")]
-    missing: Option<Vec<String>>,
+    pub missing: Option<Vec<String>>,
 }
 
 /// A place in a design that has the words of a search.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignHit {
     #[schema(value_type = enums::HitKinds, inline)]
-    kind: &'static str,
+    pub kind: String,
     /// The words in their context, as escaped HTML whose only element is `<mark>`.
-    snippet: String,
+    pub snippet: String,
     /// The path of the page that opens at this place.
-    link: String,
+    pub link: String,
 }
 
 impl From<SearchHit> for DesignHit {
     fn from(SearchHit { kind, snippet, link }: SearchHit) -> Self {
-        Self { kind: kind.as_str(), snippet, link }
+        Self { kind: kind.as_str().into(), snippet, link }
     }
 }
 
+// The client also stores this in checkouts, so a new field needs a default.
 /// A proposal's id and number.
-#[derive(Serialize, ToSchema)]
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
 pub struct ProposalRef {
     /// The proposal's id, also used for its socket at `/sync/{id}`.
     pub id: Uuid,
@@ -163,6 +164,20 @@ impl From<(ProposalId, i32)> for ProposalRef {
     fn from((id, number): (ProposalId, i32)) -> Self {
         Self { id: id.0, number }
     }
+}
+
+/// A newly created design.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CreatedDesign {
+    /// The design's number: 12 for D-12.
+    pub number: i32,
+    /// Its first proposal, which holds the live text.
+    pub proposal: ProposalRef,
+    /// Possible problems in the text. It was imported anyway.
+    pub warnings: Vec<String>,
+    /// Present if it was created restricted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restricted: bool,
 }
 
 /// One page of proposals.
@@ -181,8 +196,8 @@ impl From<Page<ProposalSummary>> for ProposalList {
             number,
             title,
             why,
-            state: state.as_str(),
-            closed_as: closed_as.map(ClosedAs::as_str),
+            state: state.as_str().into(),
+            closed_as: closed_as.map(|closed_as| closed_as.as_str().into()),
             by: by.name,
             created,
             revision,
@@ -192,56 +207,56 @@ impl From<Page<ProposalSummary>> for ProposalList {
 }
 
 /// A proposal in a list.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ProposalItem {
     /// The id to use in `/proposals/{id}` and `/sync/{id}`.
-    id: Uuid,
+    pub id: Uuid,
     /// The number within its design: 2 for P-2.
-    number: i32,
+    pub number: i32,
     /// The proposal's title.
-    title: String,
+    pub title: String,
     /// The reason for the change.
-    why: String,
+    pub why: String,
     #[schema(value_type = enums::ProposalStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// `rejected` or `deferred` if it was closed that way, otherwise null.
-    closed_as: Option<&'static str>,
+    pub closed_as: Option<String>,
     /// Who opened it.
-    by: String,
+    pub by: String,
     /// When it was opened.
     #[serde(with = "time::serde::rfc3339")]
-    created: OffsetDateTime,
+    pub created: OffsetDateTime,
     /// The latest revision, to use in a review or merge. 0 if it was never sent for review.
-    revision: i32,
+    pub revision: i32,
 }
 
 /// Whether code that depends on a design may proceed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignGate {
     /// The design's number: 12 for D-12.
-    number: i32,
+    pub number: i32,
     /// The design's title.
-    title: String,
+    pub title: String,
     /// True if the design has an accepted text, is not superseded, withdrawn or archived, and its re-check date has not passed.
     /// A named version must also be the accepted one, and a named proposal must be merged.
     /// A design that was moved passes while the new design does.
-    passes: bool,
+    pub passes: bool,
     /// The reason, as a sentence.
-    why: String,
+    pub why: String,
     #[schema(value_type = enums::DesignStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.
-    closed_as: Option<&'static str>,
+    pub closed_as: Option<String>,
     /// The latest accepted version, or 0 if there is none.
-    version: i32,
+    pub version: i32,
     /// Whether an import accepted that version, so that it has no votes.
-    imported: bool,
+    pub imported: bool,
     /// The date by which it should be reviewed again, in the team's time zone.
-    review_by: Option<String>,
+    pub review_by: Option<String>,
     /// The number of the design that replaced it.
-    successor: Option<i32>,
+    pub successor: Option<i32>,
     /// Open proposals to change it, newest first. Only one that the request names affects `passes`.
-    proposals: Vec<OpenProposal>,
+    pub proposals: Vec<OpenProposal>,
 }
 
 impl From<Clearance> for DesignGate {
@@ -252,7 +267,7 @@ impl From<Clearance> for DesignGate {
             id: id.0,
             number,
             title,
-            state: state.as_str(),
+            state: state.as_str().into(),
             gate: gate.into(),
         };
         Self {
@@ -260,8 +275,8 @@ impl From<Clearance> for DesignGate {
             why,
             number,
             title,
-            state: state.as_str(),
-            closed_as: closed_as.map(ClosedAs::as_str),
+            state: state.as_str().into(),
+            closed_as: closed_as.map(|closed_as| closed_as.as_str().into()),
             version,
             imported,
             review_by: lifecycle.review_by,
@@ -272,16 +287,16 @@ impl From<Clearance> for DesignGate {
 }
 
 /// A proposal that is not merged yet.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct OpenProposal {
     /// The id to use in `/proposals/{id}` and `/sync/{id}`.
-    id: Uuid,
+    pub id: Uuid,
     /// The number within its design: 2 for P-2.
-    number: i32,
+    pub number: i32,
     /// The proposal's title.
-    title: String,
+    pub title: String,
     #[schema(value_type = enums::ProposalStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// The requirements it must meet to merge.
-    gate: GateState,
+    pub gate: GateState,
 }

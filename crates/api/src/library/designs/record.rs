@@ -4,13 +4,13 @@ use model::decision::{Decision, DecisionSummary, FollowUp, OpenRisk, Vote};
 use model::decision_log::{LogEntry, Outcome};
 use model::design::{DesignPage, HistoryEntry};
 use model::page::Page;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
-use crate::rest::{PersonRef, ToSchema, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums, word};
 use crate::reviews::answers::GateState;
 use crate::standing::answers::{CorrectionItem, RiskItem, SummaryItem};
 use crate::standing::brief::StandingItem;
@@ -18,30 +18,30 @@ use crate::teams::answers::{MergeRules, OwnerItem};
 use crate::texts::InvisibleCharacters;
 
 /// A design, without its text.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignDetails {
-    number: i32,
-    title: String,
-    standing: StandingItem,
+    pub number: i32,
+    pub title: String,
+    pub standing: StandingItem,
     #[schema(value_type = enums::DesignStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// The latest accepted version, or 0 if there is none.
-    version: i32,
-    owner: PersonRef,
-    labels: Vec<String>,
+    pub version: i32,
+    pub owner: PersonRef,
+    pub labels: Vec<String>,
     /// The `id` of its checklist.
-    checklist: Option<String>,
-    archived: bool,
+    pub checklist: Option<String>,
+    pub archived: bool,
     /// Whether only named readers can see it.
-    restricted: bool,
+    pub restricted: bool,
     /// Its own rules, or those of its labels or its team.
-    rules: MergeRules,
+    pub rules: MergeRules,
     /// The owners of its sections and labels.
-    owners: Vec<OwnerItem>,
+    pub owners: Vec<OwnerItem>,
     /// Up to 50 pull requests that name it: the open ones, and then the newest.
-    pull_requests: Vec<PullRequestItem>,
+    pub pull_requests: Vec<PullRequestItem>,
     /// The first 100 runs of invisible characters in the title and the accepted text.
-    invisible: Vec<InvisibleCharacters>,
+    pub invisible: Vec<InvisibleCharacters>,
 }
 
 impl From<(DesignPage, Vec<InvisibleCharacters>)> for DesignDetails {
@@ -50,7 +50,7 @@ impl From<(DesignPage, Vec<InvisibleCharacters>)> for DesignDetails {
         let DesignPage { number, title, state, version, owner, labels, archived, readers, policy, owners, pull_requests, standing, .. } =
             page;
         let (owners, pull_requests) = (all(owners), all(pull_requests));
-        let (state, restricted, rules) = (state.as_str(), readers.is_some(), policy.policy.into());
+        let (state, restricted, rules) = (state.as_str().into(), readers.is_some(), policy.policy.into());
         Self {
             number,
             title,
@@ -112,56 +112,56 @@ impl From<Page<DecisionSummary>> for DecisionList {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DecisionItem {
     /// The version that the merge created.
-    version: i32,
-    title: String,
+    pub version: i32,
+    pub title: String,
     /// Who merged.
-    by: PersonRef,
+    pub by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 /// The record of a merge. Names are as they were then.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DecisionRecord {
-    version: i32,
-    title: String,
-    standing: StandingItem,
+    pub version: i32,
+    pub title: String,
+    pub standing: StandingItem,
     /// The corrections that have led to `summary` and `current_summary`, newest first.
-    corrections: Vec<CorrectionItem>,
+    pub corrections: Vec<CorrectionItem>,
     /// What was decided and why, if the merge said so.
-    summary: Option<String>,
+    pub summary: Option<String>,
     /// The number of the merged proposal.
-    proposal: i32,
-    revision: i32,
+    pub proposal: i32,
+    pub revision: i32,
     /// SHA-256 over the title, a zero byte and the text, in hex.
-    content_hash: String,
+    pub content_hash: String,
     /// The picture for each path in the text.
     #[schema(value_type = std::collections::BTreeMap<String, crate::pictures::MappedPictureSchema>)]
-    pictures: model::picture::PictureMap,
+    pub pictures: model::picture::PictureMap,
     /// SHA-256 over each of those paths and its URL, both followed by a zero byte, in hex. Null if there are none.
-    pictures_hash: Option<String>,
+    pub pictures_hash: Option<String>,
     /// The file and its commit, if an import accepted the text and no review did.
-    imported: Option<String>,
-    authors: Vec<PersonRef>,
+    pub imported: Option<String>,
+    pub authors: Vec<PersonRef>,
     /// Every vote on every revision, oldest first.
-    votes: Vec<VoteItem>,
+    pub votes: Vec<VoteItem>,
     /// The asked reviewers whose verdict the merge did not wait for.
-    awaited: Vec<PersonRef>,
+    pub awaited: Vec<PersonRef>,
     /// The gate at the merge.
-    gate: GateState,
+    pub gate: GateState,
     /// The threads that were still open.
-    open_threads: Vec<OpenThread>,
+    pub open_threads: Vec<OpenThread>,
     /// The risks that it accepted, those without a thread too.
-    risks: Vec<RiskItem>,
+    pub risks: Vec<RiskItem>,
     /// Who merged.
-    by: PersonRef,
+    pub by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
     /// What somebody said holds after this amendment.
-    current_summary: Option<SummaryItem>,
+    pub current_summary: Option<SummaryItem>,
 }
 
 impl From<Decision> for DecisionRecord {
@@ -179,7 +179,7 @@ impl From<Decision> for DecisionRecord {
             OpenThread {
                 thread: thread.0,
                 quote,
-                fate: outcome.map(|outcome| outcome.fate),
+                fate: outcome.map(|outcome| word(outcome.fate)),
                 words: outcome.map(|outcome| outcome.words.clone()),
             }
         };
@@ -209,33 +209,32 @@ impl From<Decision> for DecisionRecord {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct VoteItem {
-    by: PersonRef,
-    revision: i32,
+    pub by: PersonRef,
+    pub revision: i32,
     #[schema(value_type = enums::Verdicts, inline)]
-    verdict: &'static str,
-    summary: String,
+    pub verdict: String,
+    pub summary: String,
     /// Whether it counted towards the gate.
-    counted: bool,
+    pub counted: bool,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<Vote> for VoteItem {
     fn from(Vote { by, revision, verdict, summary, counted, at, .. }: Vote) -> Self {
-        Self { by: by.into(), revision, verdict: verdict.as_str(), summary, counted, at }
+        Self { by: by.into(), revision, verdict: verdict.as_str().into(), summary, counted, at }
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct OpenThread {
-    thread: Uuid,
-    quote: String,
+    pub thread: Uuid,
+    pub quote: String,
     /// `risk`, `follow_up` or `dropped`. Null if the merge did not sort it.
-    #[schema(value_type = Option<String>)]
-    fate: Option<model::decision::Fate>,
-    words: Option<String>,
+    pub fate: Option<String>,
+    pub words: Option<String>,
 }
 
 /// The follow-ups of a design's newest decision, and those of earlier ones that are not done.
@@ -251,16 +250,16 @@ impl From<Vec<FollowUp>> for FollowUpList {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct FollowUpItem {
     /// Resolve this thread to tick it off.
-    thread: Uuid,
-    words: String,
-    person: Option<PersonRef>,
+    pub thread: Uuid,
+    pub words: String,
+    pub person: Option<PersonRef>,
     /// A date such as `2027-01-31`.
-    due: String,
-    overdue: bool,
-    done: bool,
+    pub due: String,
+    pub overdue: bool,
+    pub done: bool,
 }
 
 impl From<FollowUp> for FollowUpItem {

@@ -1,20 +1,19 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
-use model::home::{Home, HomeRow, Section};
-use model::status::Status;
-use serde::Serialize;
+use model::home::{Home, HomeRow};
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, ToSchema, all};
+use crate::rest::{PersonRef, ToSchema, all, word};
 
 /// The work of the token's account in its team.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct HomeList {
     /// One for each proposal.
-    items: Vec<HomeItem>,
+    pub items: Vec<HomeItem>,
     /// Whether a larger `rows` may list more.
-    more: bool,
+    pub more: bool,
 }
 
 impl From<Home> for HomeList {
@@ -23,28 +22,26 @@ impl From<Home> for HomeList {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct HomeItem {
     /// The proposal's id.
-    proposal: Uuid,
+    pub proposal: Uuid,
     /// `needs_you`, `ready`, `stuck`, `waiting` or `decided`.
-    #[schema(value_type = String)]
-    section: Section,
-    title: String,
-    by: PersonRef,
+    pub section: String,
+    pub title: String,
+    pub by: PersonRef,
     /// `draft`, `in_review`, `changes_requested`, `ready`, `accepted`, `rejected`, `deferred` or `closed`.
-    #[schema(value_type = String)]
-    status: Status,
+    pub status: String,
     /// What happened, who has it, or what was decided.
-    sentence: String,
+    pub sentence: String,
     /// The path of its page.
-    link: String,
+    pub link: String,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<HomeRow> for HomeItem {
     fn from(HomeRow { proposal, section, by, title, sentence, status, at, link, .. }: HomeRow) -> Self {
-        Self { proposal: proposal.0, section, title, by: by.into(), status, sentence, link, at }
+        Self { proposal: proposal.0, section: word(section), title, by: by.into(), status: word(status), sentence, link, at }
     }
 }

@@ -6,39 +6,39 @@ use model::owner::Owner;
 use model::page::Page;
 use model::policy::Policy;
 use model::team::{Member, Team};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use crate::rest::{PersonRef, ToSchema, all};
 
 /// What a merge needs.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct MergeRules {
     /// How many people who are no authors must approve.
-    approvals: u8,
+    pub approvals: u8,
     /// What an approval covers: `whole` or `by_section`.
-    cover: &'static str,
+    pub cover: String,
     /// Whether a request for changes blocks the merge.
-    changes_block: bool,
+    pub changes_block: bool,
     /// Whether an open blocking thread does.
-    threads_block: bool,
+    pub threads_block: bool,
     /// Whether an architecture error does.
-    architecture: bool,
+    pub architecture: bool,
     /// Whether the owners of changed sections must approve.
-    owners: bool,
+    pub owners: bool,
     /// The days between the last approval and the merge.
-    comment_days: u8,
+    pub comment_days: u8,
     /// Whether approvals count only from a browser.
-    browser_approvals: bool,
+    pub browser_approvals: bool,
     /// Whether a machine account's approval counts.
-    machine_approvals: bool,
+    pub machine_approvals: bool,
 }
 
 impl From<Policy> for MergeRules {
     fn from(policy: Policy) -> Self {
         let Policy { approvals, changes_block, threads_block, owners, architecture, .. } = policy;
-        let (cover, comment_days) = (policy.cover.as_str(), policy.comment_days.unwrap_or_default());
+        let (cover, comment_days) = (policy.cover.as_str().into(), policy.comment_days.unwrap_or_default());
         Self {
             approvals,
             cover,
@@ -131,12 +131,12 @@ pub struct LabelItem {
 }
 
 /// Somebody who must approve changes.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct OwnerItem {
     /// A person's name, or a group's with its `@`.
-    name: String,
+    pub name: String,
     /// A section's heading, or a label with its `#`.
-    of: String,
+    pub of: String,
 }
 
 impl From<Owner> for OwnerItem {

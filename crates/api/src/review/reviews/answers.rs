@@ -3,10 +3,10 @@
 use model::gate::{Gate, Override, Requirement};
 use model::ids::ReviewId;
 use model::review::{Review, ReviewBoard, ReviewStatus};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, ToSchema, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums, word};
 
 /// A newly published review.
 #[derive(Serialize, ToSchema)]
@@ -22,12 +22,12 @@ impl From<ReviewId> for ReviewRef {
 }
 
 /// The gate of a proposal.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct GateState {
     /// True if nothing blocks the merge.
-    met: bool,
+    pub met: bool,
     /// In display order.
-    requirements: Vec<RequirementState>,
+    pub requirements: Vec<RequirementState>,
 }
 
 impl From<Gate> for GateState {
@@ -38,28 +38,26 @@ impl From<Gate> for GateState {
 }
 
 /// One requirement.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RequirementState {
     /// `in_review`, `approved`, `owners_approved`, `no_changes_requested`, `no_blocking_thread`, `no_architecture_error`,
     /// `text_as_revised`, `base_current` or `practices_met`. `conflicts_resolved` and, after a restore from a backup, `authors_known` are
     /// listed while they are unmet, and `comment_time` if the rules have a time for comments.
-    #[schema(value_type = String)]
-    name: model::gate::RequirementName,
+    pub name: String,
     /// True in every state except `unmet`.
-    met: bool,
+    pub met: bool,
     /// `met`, `unmet`, `overridden` (an admin waived it for this revision) or `not_applicable` (the team does not require it).
-    #[schema(value_type = String)]
-    state: model::gate::RequirementStatus,
+    pub state: String,
     /// The reason for the state.
-    why: String,
+    pub why: String,
     /// Who can meet it. Empty unless it is unmet.
-    who: String,
+    pub who: String,
     /// The admin's override for this revision, if any.
-    overridden: Option<OverrideState>,
+    pub overridden: Option<OverrideState>,
     /// For `comment_time` while it runs: when it ends, in RFC 3339 format.
-    #[serde(with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[serde(default, with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
-    until: Option<time::OffsetDateTime>,
+    pub until: Option<time::OffsetDateTime>,
 }
 
 impl From<Requirement> for RequirementState {
@@ -67,44 +65,44 @@ impl From<Requirement> for RequirementState {
         let met = requirement.passes();
         let Requirement { name, state, why, who, overridden, until } = requirement;
         let overridden = overridden.map(|Override { by, reason, at }| OverrideState { by: by.name, reason, at });
-        Self { name, met, state, why, who, overridden, until }
+        Self { name: word(name), met, state: word(state), why, who, overridden, until }
     }
 }
 
 /// An override of a requirement.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct OverrideState {
     /// Who overrode it.
-    by: String,
+    pub by: String,
     /// The reason given.
-    reason: String,
+    pub reason: String,
     /// When it was overridden, in RFC 3339 format.
     #[serde(with = "time::serde::rfc3339")]
     #[schema(value_type = String)]
-    at: time::OffsetDateTime,
+    pub at: time::OffsetDateTime,
 }
 
 /// A proposal's reviews, and whom it waits for.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ReviewList {
     /// Newest first.
-    items: Vec<ReviewItem>,
+    pub items: Vec<ReviewItem>,
     /// The reviewers whose review is awaited.
-    awaited: Vec<PersonRef>,
+    pub awaited: Vec<PersonRef>,
     /// Null before the first revision.
-    request: Option<RequestItem>,
+    pub request: Option<RequestItem>,
 }
 
 /// What the newest revision was sent with.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RequestItem {
-    by: PersonRef,
+    pub by: PersonRef,
     /// The note to the reviewers, as sanitised HTML. It can be empty.
-    note_html: String,
+    pub note_html: String,
     /// The headings of the sections that the token's account is asked to read. Empty for everything.
-    sections: Vec<String>,
+    pub sections: Vec<String>,
     /// When the awaited reviews are due, such as `2027-01-31`.
-    due: Option<String>,
+    pub due: Option<String>,
 }
 
 impl From<ReviewBoard> for ReviewList {
@@ -120,23 +118,23 @@ impl From<ReviewBoard> for ReviewList {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ReviewItem {
-    id: Uuid,
-    by: PersonRef,
-    revision: i32,
+    pub id: Uuid,
+    pub by: PersonRef,
+    pub revision: i32,
     #[schema(value_type = enums::Verdicts, inline)]
-    verdict: &'static str,
+    pub verdict: String,
     /// Markdown.
-    summary: String,
+    pub summary: String,
     /// False once it is replaced, withdrawn or dismissed, or its reviewer can no longer give it.
-    stands: bool,
+    pub stands: bool,
     #[serde(with = "time::serde::rfc3339")]
-    at: time::OffsetDateTime,
+    pub at: time::OffsetDateTime,
 }
 
 impl From<Review> for ReviewItem {
     fn from(Review { id, by, revision, verdict, summary, standing, at, .. }: Review) -> Self {
-        Self { id: id.0, by: by.into(), revision, verdict: verdict.as_str(), summary, stands: standing == ReviewStatus::Stands, at }
+        Self { id: id.0, by: by.into(), revision, verdict: verdict.as_str().into(), summary, stands: standing == ReviewStatus::Stands, at }
     }
 }

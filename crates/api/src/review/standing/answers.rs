@@ -1,7 +1,7 @@
 //! The body of the REST answer. Clients rely on it, so fields may only be added.
 
 use model::decision::{Amendment, Correction, Decisions, FirstDecision, Lead, Refusal, Retirement, Risk, Summary};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -11,33 +11,33 @@ use crate::designs::record::FollowUpItem;
 use crate::rest::{ToSchema, all, enums};
 
 /// What holds today for a design. All words are plain text.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct DesignStanding {
-    standing: StandingItem,
-    title: String,
+    pub standing: StandingItem,
+    pub title: String,
     #[schema(value_type = enums::DesignStates, inline)]
-    state: &'static str,
+    pub state: String,
     /// The reason that was given when it was last marked as implemented, superseded or withdrawn, or restored.
-    state_reason: Option<String>,
+    pub state_reason: Option<String>,
     /// The number of the design that replaced it.
-    successor: Option<i32>,
+    pub successor: Option<i32>,
     /// Where it went, such as `payments/D-12`.
-    moved_to: Option<String>,
-    archived: bool,
+    pub moved_to: Option<String>,
+    pub archived: bool,
     /// The merge that accepted it. Null while nothing is accepted.
-    decision: Option<FirstDecisionItem>,
+    pub decision: Option<FirstDecisionItem>,
     /// What somebody said holds after the newest amendment. Null without amendments, or if nobody has said: then read the newest amendment.
-    current_summary: Option<SummaryItem>,
+    pub current_summary: Option<SummaryItem>,
     /// The newest summary, if the design was amended after it. `still_holds` at a merge confirms these words.
-    earlier_summary: Option<SummaryItem>,
+    pub earlier_summary: Option<SummaryItem>,
     /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
-    refusal: Option<RefusalItem>,
+    pub refusal: Option<RefusalItem>,
     /// Those of every merge, retired ones too. Oldest first.
-    risks: Vec<RiskItem>,
+    pub risks: Vec<RiskItem>,
     /// Those of every merge, done ones too. Earliest date first.
-    follow_ups: Vec<FollowUpItem>,
+    pub follow_ups: Vec<FollowUpItem>,
     /// Newest first.
-    amendments: Vec<AmendmentItem>,
+    pub amendments: Vec<AmendmentItem>,
 }
 
 impl From<StandingAndState> for DesignStanding {
@@ -51,7 +51,7 @@ impl From<StandingAndState> for DesignStanding {
         Self {
             standing: standing.into(),
             title,
-            state: state.as_str(),
+            state: state.as_str().into(),
             state_reason,
             successor: lifecycle.successor.map(|successor| successor.number),
             moved_to: lifecycle.moved_to.as_ref().map(ToString::to_string),
@@ -67,18 +67,18 @@ impl From<StandingAndState> for DesignStanding {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct FirstDecisionItem {
     /// The version that it made. That is 1, unless a restore has skipped numbers.
-    version: i32,
+    pub version: i32,
     /// What was decided and why. Can be empty.
-    summary: String,
+    pub summary: String,
     /// The names of the people whose approvals counted.
-    approvers: Vec<String>,
+    pub approvers: Vec<String>,
     /// Whether an import or a move accepted it, so that it has no votes.
-    imported: bool,
+    pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<FirstDecision> for FirstDecisionItem {
@@ -87,41 +87,41 @@ impl From<FirstDecision> for FirstDecisionItem {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RefusalItem {
     /// `rejected` or `deferred`.
-    closed_as: &'static str,
+    pub closed_as: String,
     /// The proposal's number.
-    proposal: i32,
-    reason: String,
+    pub proposal: i32,
+    pub reason: String,
     /// The name of the person who closed or imported it.
-    by: String,
+    pub by: String,
     /// Whether it arrived in this state with an archive.
-    imported: bool,
+    pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<Refusal> for RefusalItem {
     fn from(Refusal { closed_as, proposal, reason, by, imported, at }: Refusal) -> Self {
-        Self { closed_as: closed_as.as_str(), proposal, reason, by: by.name, imported, at }
+        Self { closed_as: closed_as.as_str().into(), proposal, reason, by: by.name, imported, at }
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RiskItem {
-    id: Uuid,
-    words: String,
+    pub id: Uuid,
+    pub words: String,
     /// The name of the person who raised or added it. Empty if it moved here with the design.
-    by: String,
+    pub by: String,
     /// The version whose merge accepted it.
-    version: i32,
+    pub version: i32,
     /// Null if it was added at the merge.
-    thread: Option<Uuid>,
+    pub thread: Option<Uuid>,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
     /// Null while it still applies.
-    retired: Option<RetirementItem>,
+    pub retired: Option<RetirementItem>,
 }
 
 impl From<Risk> for RiskItem {
@@ -131,29 +131,29 @@ impl From<Risk> for RiskItem {
     }
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RetirementItem {
     /// A name.
-    by: String,
-    reason: String,
+    pub by: String,
+    pub reason: String,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct AmendmentItem {
     /// The version that the merge created.
-    version: i32,
+    pub version: i32,
     /// The merged proposal's number.
-    proposal: i32,
+    pub proposal: i32,
     /// The merged proposal's title.
-    title: String,
+    pub title: String,
     /// What changed and why. Can be empty.
-    summary: String,
+    pub summary: String,
     /// The name of the person who proposed it.
-    by: String,
+    pub by: String,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<Amendment> for AmendmentItem {
@@ -163,17 +163,17 @@ impl From<Amendment> for AmendmentItem {
 }
 
 /// One person's words for the whole decision. No approval covers them.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct SummaryItem {
-    words: String,
+    pub words: String,
     /// The version that the words describe.
-    version: i32,
+    pub version: i32,
     /// The name of the person who wrote the words.
-    by: String,
+    pub by: String,
     /// The name of the person who said that earlier words still hold. Null if the words are new.
-    confirmed_by: Option<String>,
+    pub confirmed_by: Option<String>,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<Summary> for SummaryItem {
@@ -183,15 +183,15 @@ impl From<Summary> for SummaryItem {
 }
 
 /// A correction of a summary.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct CorrectionItem {
     /// The words before the correction.
-    earlier: String,
-    words: String,
+    pub earlier: String,
+    pub words: String,
     /// The name of the person who corrected the words.
-    by: String,
+    pub by: String,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 impl From<Correction> for CorrectionItem {

@@ -1,53 +1,53 @@
 //! Where a design stands, as every REST answer that names the design has it. Clients rely on it, so fields may only be added.
 
 use model::standing::{Built, End, Moment, Standing};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::rest::{PersonRef, ToSchema};
 
 /// Where a design stands today. Read it before the design's other words, which may no longer hold.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct StandingItem {
     /// The word on its badge, such as `Accepted`, `Withdrawn` or `Moved`.
-    label: &'static str,
+    pub label: String,
     /// Set if its words no longer hold here. It says since when and why, and names the successor or the new place.
-    notice: Option<String>,
+    pub notice: Option<String>,
     /// The words that hold, or that held until its end. Those of an amendment begin with its date. Empty if nobody wrote any.
-    words: String,
+    pub words: String,
     /// The newest accepted version, or 0 if there is none.
-    version: i32,
+    pub version: i32,
     /// When that version was merged, or the design was closed. Null while it is undecided, and for an imported decision.
     #[serde(with = "time::serde::rfc3339::option")]
-    since: Option<OffsetDateTime>,
+    pub since: Option<OffsetDateTime>,
     /// Set while it is superseded or withdrawn.
-    end: Option<EndItem>,
+    pub end: Option<EndItem>,
     /// The newest version that somebody has declared built.
-    built: Option<BuiltItem>,
+    pub built: Option<BuiltItem>,
     /// The date by which it should be reviewed again, in the team's time zone.
-    review_by: Option<String>,
+    pub review_by: Option<String>,
     /// Whether that date has passed.
-    overdue: bool,
+    pub overdue: bool,
 }
 
 /// The end of a design. An imported design has at most its successor.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct EndItem {
-    by: Option<PersonRef>,
+    pub by: Option<PersonRef>,
     #[serde(with = "time::serde::rfc3339::option")]
-    at: Option<OffsetDateTime>,
-    reason: String,
+    pub at: Option<OffsetDateTime>,
+    pub reason: String,
     /// The number of the design that replaced it, if you can read that.
-    successor: Option<i32>,
+    pub successor: Option<i32>,
 }
 
 /// A version that is built.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct BuiltItem {
-    version: i32,
+    pub version: i32,
     /// When somebody declared that. Null if an import or a move brought the declaration.
     #[serde(with = "time::serde::rfc3339::option")]
-    at: Option<OffsetDateTime>,
+    pub at: Option<OffsetDateTime>,
 }
 
 impl From<Standing> for StandingItem {
@@ -60,7 +60,7 @@ impl From<Standing> for StandingItem {
             successor: successor.map(|successor| successor.number),
         };
         Self {
-            label: standing.stage().label(),
+            label: standing.stage().label().into(),
             notice: standing.notice_with_reason(),
             words: standing.dated_words(),
             overdue: standing.is_overdue(),

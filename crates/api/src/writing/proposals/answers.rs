@@ -1,22 +1,21 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
-use model::next_step::{NextStep, Step};
-use model::proposal::{MergeResult, ProposalPage, ProposalState};
+use model::next_step::NextStep;
+use model::proposal::{MergeResult, ProposalPage};
 use model::request::{Candidate, Party};
 use model::revision::RevisionSummary;
-use model::status::Status;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, ToSchema, enums};
+use crate::rest::{PersonRef, ToSchema, enums, word};
 use crate::texts::InvisibleCharacters;
 
 /// A revision's number.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct RevisionRef {
     /// Starts at 1.
-    revision: i32,
+    pub revision: i32,
 }
 
 impl From<i32> for RevisionRef {
@@ -50,10 +49,9 @@ pub struct ProposalDetails {
     /// The design's number.
     pub design: i32,
     #[schema(value_type = enums::ProposalStates, inline)]
-    pub state: ProposalState,
+    pub state: String,
     /// `draft`, `in_review`, `changes_requested`, `ready`, `accepted`, `rejected`, `deferred` or `closed`.
-    #[schema(value_type = String)]
-    pub status: Status,
+    pub status: String,
     /// Whether it is open while its design is superseded or withdrawn. It then asks nothing of anybody, and cannot be merged.
     pub paused: bool,
     /// The asked reviewers whose verdict is still awaited. `status` is `ready` once the gate is met, also while there are some.
@@ -86,7 +84,7 @@ impl ProposalDetails {
     pub fn new(page: ProposalPage, team: String, url: String, invisible: Option<Vec<InvisibleCharacters>>) -> Self {
         let revision = |RevisionSummary { number, title, by, at, .. }| RevisionItem { number, title, by: PersonRef::from(by), at };
         Self {
-            status: page.status(),
+            status: word(page.status()),
             paused: page.is_paused(),
             awaited: page.awaited.into_iter().map(PersonRef::from).collect(),
             id: page.id.0,
@@ -94,7 +92,7 @@ impl ProposalDetails {
             title: page.title,
             team,
             design: page.design_number,
-            state: page.state,
+            state: word(page.state),
             by: page.by.into(),
             edited: page.edited,
             held: page.held_by.is_some(),
@@ -104,7 +102,7 @@ impl ProposalDetails {
             open_threads: page.open_threads,
             conflicts: page.conflicts,
             revisions: page.revisions.into_iter().map(revision).collect(),
-            next: page.next.map(|NextStep { step, is_yours, sentence }| NextStepItem { step, yours: is_yours, sentence }),
+            next: page.next.map(|NextStep { step, is_yours, sentence }| NextStepItem { step: word(step), yours: is_yours, sentence }),
             url,
             invisible,
         }
@@ -114,11 +112,11 @@ impl ProposalDetails {
 /// A text that was sent for review.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct RevisionItem {
-    number: i32,
-    title: String,
-    by: PersonRef,
+    pub number: i32,
+    pub title: String,
+    pub by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
-    at: OffsetDateTime,
+    pub at: OffsetDateTime,
 }
 
 /// What somebody has to do to bring a proposal to its merge.
@@ -126,12 +124,11 @@ pub struct RevisionItem {
 pub struct NextStepItem {
     /// `resolve_conflicts`, `send`, `merge`, `answer`, `send_answers`, `revise`, `review`, `check`, `ask_reviewer`, `meet_checks` or
     /// `merge_later`.
-    #[schema(value_type = String)]
-    step: Step,
+    pub step: String,
     /// Whether the token's account has to take it.
-    yours: bool,
+    pub yours: bool,
     /// Such as "Waiting for Ada to send revision 2".
-    sentence: String,
+    pub sentence: String,
 }
 
 /// Possible reviewers.
@@ -147,11 +144,11 @@ pub struct CandidateList {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CandidateItem {
     /// What to send among the `reviewers`: an e-mail address or a `@group`.
-    address: String,
+    pub address: String,
     /// The person's name, or those of the group's members.
-    name: String,
+    pub name: String,
     /// Whether they have written in the proposal, so that their approval would not count.
-    author: bool,
+    pub author: bool,
 }
 
 impl From<Candidate> for CandidateItem {
