@@ -105,11 +105,9 @@ pub struct DesignSummary {
     pub imported: Option<super::origin::ImportFacts>,
     /// In search results, the places that have the words: its title or else its text, a decision, and a thread.
     pub hits: Vec<SearchHit>,
-    #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(skip))]
     pub standing: Standing,
     /// The stage of `standing`, with what its review has come to.
-    #[serde(default)]
     pub stage: Stage,
 }
 
@@ -151,7 +149,6 @@ pub struct DesignPage {
     pub title: String,
     pub state: DesignState,
     pub life: Lifecycle,
-    #[serde(default)]
     pub standing: Standing,
     /// The person who created it, or took it over.
     pub owner: Person,
@@ -241,10 +238,8 @@ pub struct DesignCard {
     pub moved_to: Option<super::lifecycle::ForeignDesign>,
     /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
     pub awaited: bool,
-    #[serde(default)]
     pub stage: Stage,
     /// [`Standing::line`] as plain text. Empty for a restricted design.
-    #[serde(default)]
     pub line: String,
 }
 
@@ -259,7 +254,6 @@ pub struct Backlink {
     pub title: String,
     /// Whether the reference is in its accepted text. Otherwise it is only in its newest open proposal.
     pub accepted: bool,
-    #[serde(default)]
     pub standing: Standing,
 }
 

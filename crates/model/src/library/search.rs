@@ -151,9 +151,7 @@ pub struct EarlierDecision {
     pub score: f64,
     /// The words that the design leads with, if it was amended.
     pub today: Option<String>,
-    #[serde(default)]
     pub standing: Standing,
     /// [`Standing::line`] as plain text. Where nobody wrote any words, the start of the text stands for them.
-    #[serde(default)]
     pub line: String,
 }

@@ -112,10 +112,7 @@ pub struct HomeRow {
     /// Whether it has a request or news for the user, which they can mark as done.
     /// A follow-up is ticked off on the design instead.
     pub turn: bool,
-    /// Whether the gate is met, but an asked reviewer's verdict is still awaited. Pages then show In review instead of Ready.
-    pub awaited: bool,
     /// What its badge says. A merged proposal has its design's stage.
-    #[serde(default)]
     pub stage: Stage,
 }
 

@@ -75,7 +75,6 @@ pub struct Decision {
     pub architecture: Option<String>,
     pub life: Lifecycle,
     /// Where the design stands today.
-    #[serde(default)]
     pub standing: Standing,
     /// Those that have led to `summary` and `current_summary`, newest first.
     pub corrections: Vec<Correction>,

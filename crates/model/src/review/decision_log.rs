@@ -59,7 +59,6 @@ pub struct LogEntry {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub imported: Option<ImportFacts>,
     /// Where its design stands today.
-    #[serde(default)]
     pub standing: Standing,
 }
 

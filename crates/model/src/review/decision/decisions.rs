@@ -13,7 +13,6 @@ use crate::standing::{Source, Standing};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Decisions {
     /// What they come to today.
-    #[serde(default)]
     pub standing: Standing,
     /// `None` while nothing is accepted.
     pub first: Option<FirstDecision>,

@@ -105,7 +105,6 @@ impl Listed<'_> {
             place: if row.is_change && news.is_none() { format!("Changes D-{} · {}", row.design, team.name) } else { team.name.clone() },
             sentence,
             status: *status,
-            awaited,
             stage: self.stage(status.shown(awaited)),
             at: news.map_or(row.moved_at, |news| news.at),
             deadline,

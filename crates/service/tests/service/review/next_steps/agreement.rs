@@ -73,8 +73,9 @@ impl Scene {
         }
         assert_eq!(row.status, page.status());
         assert_eq!(row.action == Some(RowAction::Review), is_asked && row.turn, "{row:?}");
-        assert_eq!(row.awaited, page.status() == Status::Ready && !page.awaited.is_empty(), "{row:?}");
-        assert!(!row.awaited || (row.section != Section::Ready && row.action != Some(RowAction::Merge)), "{row:?}");
+        let awaited = row.status == Status::Ready && row.stage.label() == "In review";
+        assert_eq!(awaited, page.status() == Status::Ready && !page.awaited.is_empty(), "{row:?}");
+        assert!(!awaited || (row.section != Section::Ready && row.action != Some(RowAction::Merge)), "{row:?}");
         assert!(row.section != Section::NeedsYou || page.own_step().is_some(), "Needs you holds only steps: {row:?}");
         assert!(page.own_step() != Some(Step::Merge) || (row.section, row.action) == (Section::Ready, Some(RowAction::Merge)), "{row:?}");
         email.is_some()

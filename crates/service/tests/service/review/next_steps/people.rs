@@ -32,7 +32,7 @@ async fn an_awaited_review_comes_before_the_gate_and_a_merge_without_it_is_recor
         (page.byline.facts, page.byline.waiting.unwrap()),
         (vec!["By Ada".into(), "Approved by Bo".into()], "Waiting for Cy".into())
     );
-    assert_eq!((row.section, row.status, row.awaited), (Section::Waiting, Status::Ready, true));
+    assert_eq!((row.section, row.status, row.stage.label()), (Section::Waiting, Status::Ready, "In review"));
 
     scene.world = world.at(service.clock().now() + STUCK_AFTER + Duration::MINUTE);
     let row = scene.row(ada).await;
