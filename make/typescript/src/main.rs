@@ -21,6 +21,7 @@ fn add_operations(file: &mut Declarations) {
     file.add_operation::<api::architectures::AnalyseSequence>();
     file.add_operation::<api::architectures::ListDiagramParts>();
     file.add_operation::<api::archives::AttachFile>();
+    file.add_operation::<api::archives::DecodeFile>();
     file.add_operation::<api::archives::DescribeFiles>();
     file.add_operation::<api::archives::FindFile>();
     file.add_operation::<api::archives::ImportFile>();

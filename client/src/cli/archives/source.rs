@@ -220,6 +220,8 @@ impl Source {
                 let facts = entry.facts.insert(archive::describe_converted(path, &text, (!self.is_checkout).then_some(&self.names)));
                 let is_foreign =
                     self.is_checkout && dialect::convert(path, &text, &self.names).is_some_and(|other| other.has_foreign_markup);
+                // A text that is refused has no hash, and was not converted.
+                let warning = warning.filter(|_| !facts.text_hash.is_empty());
                 facts.warnings.extend(warning.into_iter().chain(is_foreign.then(|| dialect::NOT_CONVERTED.into())));
                 facts.converted = None;
             }

@@ -9,7 +9,7 @@ pub use self::corrections::{CorrectImport, ImportedDesign, ImportedDesigns, List
 pub use self::identity::{
     ExchangedText, ExchangedTexts, FileName, FollowStatus, ListExchanges, RecordExchange, RememberChoices, Superseded, Ties, UnlinkFiles,
 };
-pub use self::plan::{Action, Author, Entry, Facts, ImportState, PictureFile, Plan, Row, TextFile};
+pub use self::plan::{Action, Author, DecodedFile, Entry, Facts, ImportState, PictureFile, Plan, Row, TextFile};
 use crate::pictures::MappedPictureSchema;
 use crate::rest::Route::{Get, Post};
 use crate::rest::{Answer, ToSchema};
@@ -21,6 +21,10 @@ mod identity;
 mod plan;
 
 operations! {
+    /// Returns the text of a file in any encoding. `content` is the file in base64. Role: editor.
+    DecodeFile { team: String, content: String } -> DecodedFile,
+        rpc: "/rpc/archives/decode", typescript: true, continue_as: true, limit: File;
+
     /// Reads what files say about themselves. With the archive's `paths`, it converts other programs' Markdown first. Role: editor.
     DescribeFiles { team: String, files: Vec<TextFile>, #[serde(default)] paths: Vec<String> } -> Vec<Facts>,
         rpc: "/rpc/archives/describe", typescript: true, continue_as: true, limit: File;

@@ -6,6 +6,7 @@ use model::file_path::FileKind;
 
 mod dates;
 mod dialects;
+mod encodings;
 mod header;
 mod names;
 mod roles;
@@ -93,8 +94,7 @@ fn free_numbers_are_given_out_first_and_a_successor_comes_before_what_it_replace
 }
 
 #[test]
-fn a_legacy_encoding_is_converted_and_named() {
-    assert_eq!(decode::text(b"Caf\xe9 \x80"), ("Café €".into(), Some("Converted from windows-1252.".into())));
+fn a_path_gets_slashes_and_composed_accents() {
     assert_eq!(decode::path("adr\\cafe\u{301}.md"), "adr/café.md");
 }
 

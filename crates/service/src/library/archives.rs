@@ -1,6 +1,8 @@
 //! Archives: what a team has already, what an import would do, and where links to files and old names lead.
 
-use api::archives::{AcceptedFile, DescribeFiles, Facts, GetInventory, Inventory, Plan, PlanImport, Source, StoredDesign, Ties};
+use api::archives::{
+    AcceptedFile, DecodeFile, DecodedFile, DescribeFiles, Facts, GetInventory, Inventory, Plan, PlanImport, Source, StoredDesign, Ties,
+};
 use archive::dialect::Paths;
 use async_trait::async_trait;
 use db::sources::InventoryRow;
@@ -26,6 +28,19 @@ mod names;
 mod status;
 mod ties;
 mod update;
+
+#[async_trait]
+impl Handle<DecodeFile> for Service {
+    async fn handle(&self, caller: &Caller, DecodeFile { team, content }: DecodeFile) -> Result<DecodedFile> {
+        self.authorize_team(caller, &team, Permission::Propose).await?;
+        run_cpu(content.len(), move || {
+            let bytes = archive::attachment::decode(&content).ok_or_else(|| Error::invalid("content", "Give the file in base64."))?;
+            let (text, warning) = archive::decode::text(&bytes);
+            Ok(DecodedFile { text, warning })
+        })
+        .await?
+    }
+}
 
 #[async_trait]
 impl Handle<DescribeFiles> for Service {

@@ -17,6 +17,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::architectures::GetFindings>(),
     Entry::of::<api::archives::AttachFile>(),
     Entry::of::<api::archives::CorrectImport>(),
+    Entry::of::<api::archives::DecodeFile>(),
     Entry::of::<api::archives::DescribeFiles>(),
     Entry::of::<api::archives::ExportFiles>(),
     Entry::of::<api::archives::FindFile>(),

@@ -9,6 +9,7 @@ use crate::doors::table::Requirement::{Administer, Read, Write};
 
 pub fn rows() -> Vec<Row> {
     vec![
+        function("archives/decode", Write, "done", |ids| of_team(ids, json!({ "content": "" }))),
         function("archives/describe", Write, "done", |ids| of_team(ids, json!({ "files": [] }))),
         function("archives/plan", Write, "done", |ids| of_team(ids, json!({ "entries": [] }))),
         function("archives/import", Write, "invalid path", |ids| {

@@ -7,6 +7,7 @@ export interface Operations {
   "architectures/analyse_sequence": { input: AnalyseSequence; output: SequenceAnalysis };
   "architectures/diagram_parts": { input: ListDiagramParts; output: DiagramParts };
   "archives/attach": { input: AttachFile; output: null };
+  "archives/decode": { input: DecodeFile; output: DecodedFile };
   "archives/describe": { input: DescribeFiles; output: Array<Facts> };
   "archives/find": { input: FindFile; output: FileTarget };
   "archives/import": { input: ImportFile; output: Imported };
@@ -295,6 +296,15 @@ export type Day = {
   date: string;
   /** As people say it: "tomorrow", "Tuesday", "31 January". */
   words: string;
+};
+
+/** Returns the text of a file in any encoding. `content` is the file in base64. Role: editor. */
+export type DecodeFile = { team: string; content: string };
+
+export type DecodedFile = {
+  text: string;
+  /** Names the encoding, unless it is UTF-8. */
+  warning: string | null;
 };
 
 /** Reads what files say about themselves. With the archive's `paths`, it converts other programs' Markdown first. Role: editor. */

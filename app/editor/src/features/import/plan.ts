@@ -34,7 +34,7 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
     for (const entry of batch) {
       work.signal.throwIfAborted();
       work.progress("Reading files", described.length, entries.length);
-      const { file, text, notes = [] } = await inspect(entry);
+      const { file, text, notes = [] } = await inspect(entry, work);
       described.push(file);
       if (text === undefined) continue;
       texts.push({ file, text });
@@ -82,13 +82,13 @@ function unused(entries: readonly Entry[], rows: readonly PlannedRow[], mayAttac
   return entries.filter(({ path }) => !used.has(path)).map(({ path }) => ({ path, why: whyOf(path) }));
 }
 
-async function inspect(entry: Entry): Promise<{ file: Described; text?: string; notes?: string[] }> {
+async function inspect(entry: Entry, work: Work): Promise<{ file: Described; text?: string; notes?: string[] }> {
   const { path, problem } = entry;
   try {
     if (problem) return { file: { path, problem } };
     if (isAttachable(path)) return { file: { path, hash: await sha256(await readUpTo(entry, MAX_HASHED_MB)) } };
     if (!isText(entry)) return { file: { path } };
-    const { text, warnings } = await readText(entry);
+    const { text, warnings } = await readText(entry, work);
     return { file: { path }, text, notes: warnings };
   } catch (error) {
     return { file: { path, problem: problemOf(error) } };

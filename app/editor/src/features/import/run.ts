@@ -101,7 +101,7 @@ export class Importer {
   }
 
   async #content({ planned }: Row, warnings: string[], work: Work): Promise<Content> {
-    const { text } = await readText(this.plan.files.get(planned.path)!);
+    const { text } = await readText(this.plan.files.get(planned.path)!, work);
     const pictures: [string, Content["pictures"][string]][] = [];
     for (const [key, { path, hash }] of Object.entries(planned.pictures)) {
       try {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { RpcError } from "../../../src/base/net/rpc.ts";
 import type { Archive } from "../../../src/features/import/read/archive.ts";
 import { openChoice } from "../../../src/features/import/read/choice.ts";
 import { isText, readText } from "../../../src/features/import/read/content.ts";
@@ -9,7 +10,7 @@ import { entriesOf, quietWork, statingSize, zipOf } from "../../support/archive-
 
 const open = (...files: File[]): Promise<Archive> => openChoice(files, new Allowance(), quietWork().signal);
 const pathsOf = ({ entries }: Archive): string[] => entries.map(({ path }) => path);
-const decode = (content: BlobPart): ReturnType<typeof readText> => readText(entriesOf({ "a.md": content })[0]!);
+const decode = (content: BlobPart): ReturnType<typeof readText> => readText(entriesOf({ "a.md": content })[0]!, quietWork());
 
 test("names as Windows and macOS zip them lose their top folder and their clutter", async () => {
   const zip = await zipOf([
@@ -44,7 +45,7 @@ test("an archive past a limit, an encrypted one and a damaged one are refused", 
 
 test("an entry that is larger than its header says ends the reading", async () => {
   const { entries } = await open(await statingSize(await zipOf([["1.md", "x".repeat(1_000_000)]]), 10));
-  await assert.rejects(readText(entries[0]!).catch(problemOf), Refusal);
+  await assert.rejects(readText(entries[0]!, quietWork()).catch(problemOf), Refusal);
 });
 
 test("a zip among other files is not opened", async () => {
@@ -75,18 +76,28 @@ test("UTF-8 keeps its byte order mark and line ends", async () => {
   assert.deepEqual(await decode("\ufeff# Café\r\n"), { text: "\ufeff# Café\r\n", warnings: [] });
 });
 
-test("other encodings are converted with a warning and lose their mark", async () => {
-  for (const text of ["\ufeff# Café\r\n", "# Café\r\n"]) {
-    for (const bytes of [Buffer.from(text, "utf16le"), Buffer.from(text, "utf16le").swap16()]) {
-      assert.deepEqual(await decode(bytes), { text: "# Café\r\n", warnings: ["Converted from UTF-16."] });
-    }
-  }
-  assert.deepEqual(await decode(Buffer.from("# Café", "latin1")), { text: "# Café", warnings: ["Converted from Windows-1252."] });
+test("the server decodes what is not UTF-8", async (context) => {
+  const requests: unknown[] = [];
+  context.mock.method(globalThis, "fetch", async (url: string, { body }: RequestInit) => {
+    requests.push([url, JSON.parse(body as string)]);
+    return Response.json({ text: "# Café", warning: "Converted from windows-1252." });
+  });
+  const bytes = Buffer.from("# Café", "latin1");
+  assert.deepEqual(await decode(bytes), { text: "# Café", warnings: ["Converted from windows-1252."] });
+  assert.deepEqual(requests, [["/rpc/archives/decode", { team: "pay", content: bytes.toString("base64") }]]);
+});
+
+test("a file is not called damaged because the server cannot be reached", async (context) => {
+  context.mock.method(globalThis, "fetch", () => Promise.reject(new TypeError("Failed to fetch")));
+  await assert.rejects(decode(Buffer.from("# Café", "latin1")).catch(problemOf), RpcError);
 });
 
 test("a text with a zero byte or over 5 MB cannot be read", async () => {
   await assert.rejects(decode("# A title\0 and more words"), /not text/);
+  await assert.rejects(decode(Buffer.from("# Without a byte order mark", "utf16le")), /UTF-16\. Save it as UTF-8/);
   await assert.rejects(decode(new Uint8Array(5 * 1024 ** 2 + 1)), /larger than 5 MB/);
+  const [page] = entriesOf({ "a.html": Buffer.alloc(5 * 1024 ** 2 + 1, 0xe9) });
+  await assert.rejects(readText(page!, quietWork(), 30), /over 5 MB must be in UTF-8/);
 });
 
 test("the recogniser sees Markdown, small YAML and numbered files without an extension", () => {

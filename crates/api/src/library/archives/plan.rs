@@ -37,6 +37,14 @@ pub struct TextFile {
     pub text: String,
 }
 
+#[derive(Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct DecodedFile {
+    pub text: String,
+    /// Names the encoding, unless it is UTF-8.
+    pub warning: Option<String>,
+}
+
 /// What a text or a side file says about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -1,5 +1,6 @@
 //! Imported text is exported byte for byte, or refused with the position of the problem.
 
+use api::archives::DecodeFile;
 use api::designs::{CreateProposal, GetDesign};
 use api::proposals::{MergeProposal, ReadProposal};
 use model::error::AppError;
@@ -130,4 +131,14 @@ async fn any_text_round_trips_byte_for_byte(db: PgPool) {
         let proposal = import(&world, text.as_bytes()).await.unwrap();
         assert_eq!(world.service.export_proposal(&world.vi, proposal, true).await.unwrap(), text.as_bytes(), "{text:?}");
     }
+}
+
+#[testkit::test]
+async fn the_import_page_gets_a_file_decoded(db: PgPool) {
+    let world = World::new(db).await;
+    let decode = |content: String| world.service.call(&world.ada, DecodeFile { team: SLUG.into(), content });
+    let file = decode(data_encoding::BASE64.encode(b"# Caf\xe9\r\n")).await.unwrap();
+    assert_eq!(file.text, "# Café\r\n");
+    assert_eq!(file.warning.as_deref(), Some("Converted from windows-1252."));
+    assert!(matches!(decode("no base64".into()).await, Err(AppError::Invalid { .. })));
 }

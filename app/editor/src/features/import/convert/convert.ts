@@ -52,7 +52,7 @@ export async function convertDocuments(archive: Archive, documents: readonly Ent
     const stem = source.path.replace(/(?<=^|\/)[1-9]\d{4}(?=\.html$)/, "Page_$&").replace(/\.\w+$/, "");
     const problem = reasonToSkip(source.path, stem, taken);
     if (problem) entries.set(source.path, { ...source, problem });
-    else await step(source, at, async () => void drafts.set(source.path, await toDraft(source, stem, allowance, byId)));
+    else await step(source, at, async () => void drafts.set(source.path, await toDraft(source, stem, allowance, byId, work)));
     if (drafts.has(source.path)) taken.add(`${stem}.md`);
   }
   for (const { links } of drafts.values()) for (const { path, id } of links) drafts.get(path)?.linked.add(id);
@@ -80,9 +80,11 @@ function reasonToSkip(path: string, stem: string, taken: ReadonlySet<string>): s
   return taken.has(`${stem}.md`) ? `Not converted, because there is already ${stem}.md.` : null;
 }
 
-async function toDraft(source: Entry, stem: string, allowance: Allowance, byId: ReadonlyMap<string, string>): Promise<Draft> {
+async function toDraft(source: Entry, stem: string, allowance: Allowance, byId: ReadonlyMap<string, string>, work: Work): Promise<Draft> {
   const pictures = new PictureFolder(stem);
-  const page = DOCX.test(source.path) ? await (await import("./docx.ts")).readDocx(source, pictures, allowance) : await readHtml(source);
+  const page = DOCX.test(source.path)
+    ? await (await import("./docx.ts")).readDocx(source, pictures, allowance)
+    : await readHtml(source, work);
   await pictures.takeEmbedded(page);
   localiseLinks(page.body, source.path, byId);
   if (all(page.body, "table pre").some((code) => /^[\t\u00a0 ]+\S/m.test(code.textContent ?? "") && isInDataTable(code)))
@@ -101,8 +103,8 @@ async function toDraft(source: Entry, stem: string, allowance: Allowance, byId: 
   };
 }
 
-async function readHtml(source: Entry): Promise<Page> {
-  const { text, warnings } = await readText(source, MAX_HTML_MB);
+async function readHtml(source: Entry, work: Work): Promise<Page> {
+  const { text, warnings } = await readText(source, work, MAX_HTML_MB);
   const page = parsePage(text.replace(/^\ufeff/, ""));
   for (const warning of warnings) page.warnings.add(warning);
   if (isNotion(page)) cleanNotion(page);

@@ -1,6 +1,10 @@
 /** Reads an entry as a text or as a picture. */
+import { toBase64 } from "lib0/buffer";
 import { digest } from "lib0/hash/sha256";
 
+import type { DecodedFile } from "../../../base/contract/generated.ts";
+import { call } from "../server.ts";
+import type { Work } from "../work.ts";
 import type { Entry } from "./archive.ts";
 import { Unreadable } from "./limits.ts";
 
@@ -8,8 +12,6 @@ import { Unreadable } from "./limits.ts";
 export const MAX_FILE_MB = 5;
 /** Larger YAML files are data, and not the side file of a design. */
 const MAX_SIDE_FILE_BYTES = 100 * 1024;
-/** Enough of a file's start to see the zero bytes of UTF-16. */
-const SAMPLE_BYTES = 1024;
 
 /** Whether the recogniser wants to see this file's text. */
 export function isText({ path, size }: Entry): boolean {
@@ -35,15 +37,12 @@ export async function readUpTo(entry: Entry, megabytes: number): Promise<Uint8Ar
 }
 
 /** Decodes an entry. UTF-8 stays as it is, with its byte order mark and line ends; another encoding gives a warning. */
-export async function readText(entry: Entry, megabytes = MAX_FILE_MB): Promise<{ text: string; warnings: string[] }> {
-  const bytes = await readUpTo(entry, megabytes);
-  const wide = utf16Of(bytes);
-  const exact = wide ? null : asUtf8(bytes);
-  const text = exact ?? new TextDecoder(wide ?? "windows-1252").decode(bytes).replace(/^ï»¿/, "");
-  if (text.includes("\0")) throw new Unreadable("This file is not text: it has zero bytes.");
-  if (exact !== null) return { text, warnings: [] };
+export async function readText(entry: Entry, work: Work, megabytes = MAX_FILE_MB): Promise<{ text: string; warnings: string[] }> {
+  const { text, warning } = await decode(await readUpTo(entry, megabytes), work);
+  if (text.includes("\0")) throw new Unreadable("This file has zero bytes. It is not text, or it is in UTF-16. Save it as UTF-8.");
+  if (warning === null) return { text, warnings: [] };
   if (new Blob([text]).size > megabytes * 1024 ** 2) throw new Unreadable(`This file is larger than ${megabytes} MB as UTF-8.`);
-  return { text, warnings: [`Converted from ${wide ? "UTF-16" : "Windows-1252"}.`] };
+  return { text, warnings: [warning] };
 }
 
 /** Returns the SHA-256 in hex. Browsers have their own, faster one only on https. */
@@ -52,21 +51,12 @@ export async function sha256(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   return Array.from(hash, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-function asUtf8(bytes: Uint8Array): string | null {
+/** The server decodes what is not UTF-8, so that the page and `quorum import` read a file alike. */
+async function decode(bytes: Uint8Array, work: Work): Promise<DecodedFile> {
   try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
+    return { text: new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes), warning: null };
   } catch {
-    return null;
+    if (bytes.length > MAX_FILE_MB * 1024 ** 2) throw new Unreadable(`A file over ${MAX_FILE_MB} MB must be in UTF-8. Save it as UTF-8.`);
+    return call(work, "decode", { content: toBase64(bytes) });
   }
-}
-
-/** Without a byte order mark, Latin text in UTF-16 has a zero in every other byte. That is also valid UTF-8, so this is asked first. */
-function utf16Of(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
-  const sample = bytes.subarray(0, SAMPLE_BYTES);
-  const [even, odd] = [0, 1].map((side) => sample.filter((byte, at) => byte === 0 && at % 2 === side).length) as [number, number];
-  if (bytes.length % 2 === 1 || Math.max(even, odd) <= sample.length / 8) return null;
-  if (odd > 10 * even) return "utf-16le";
-  return even > 10 * odd ? "utf-16be" : null;
 }

@@ -1,4 +1,5 @@
 /** The limits on an archive, which nobody has checked before it is dropped here. */
+import { RpcError } from "../../../base/net/rpc.ts";
 
 /** Far above any archive of designs, and the plan of that many still fits one request. */
 const MAX_ENTRIES = 50_000;
@@ -41,8 +42,8 @@ export function checkDepth(path: string): void {
   );
 }
 
-/** Returns why a file cannot be read. Throws a `Refusal` again, because that ends the reading. */
+/** Returns why a file cannot be read. Throws a `Refusal` or a failed request again, because these end the reading. */
 export function problemOf(error: unknown): string {
-  if (error instanceof Refusal) throw error;
+  if (error instanceof Refusal || error instanceof RpcError) throw error;
   return error instanceof Unreadable ? error.message : "This file cannot be read. It is damaged, or it changed after you chose it.";
 }
