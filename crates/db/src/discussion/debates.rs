@@ -28,23 +28,18 @@ pub struct DebateRow {
     pub words: String,
 }
 
-/// Lists the threads that the accepted text marks, newest first, or else `only` that thread, marked or not.
-pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId>, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
-    select(db, design, only, limit, false).await
+/// Finds a thread of a merged proposal, whether the accepted text marks it or not.
+pub async fn find(db: impl PgExecutor<'_>, design: DesignId, thread: ThreadId) -> sqlx::Result<Option<DebateRow>> {
+    Ok(select(db, design, Some(thread), 1).await?.pop())
 }
 
-/// Lists the marked threads with what meetings settled and what merges left open, and without retired risks.
-pub async fn list_with_outcomes(db: impl PgExecutor<'_>, design: DesignId, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
-    select(db, design, None, limit, true).await
+/// Lists the threads that the accepted text marks, newest first: its debates, what meetings settled, and what merges left open. Retired
+/// risks are left out.
+pub async fn list(db: impl PgExecutor<'_>, design: DesignId, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
+    select(db, design, None, limit).await
 }
 
-async fn select(
-    db: impl PgExecutor<'_>,
-    design: DesignId,
-    only: Option<ThreadId>,
-    limit: i64,
-    with_outcomes: bool,
-) -> sqlx::Result<Vec<DebateRow>> {
+async fn select(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId>, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
     let rows = sqlx::query!(
         r#"
         select threads.id, proposals.id as proposal, proposals.number, proposals.title, versions.number as version, versions.created_at,
@@ -56,12 +51,12 @@ async fn select(
         join versions on versions.design = proposals.design and versions.number = proposals.merged_version
         where threads.design = $1 and case
             when $2::uuid is not null then threads.id = $2
-            when $4 and threads.kind <> 'praise' and threads.proposal is null and threads.created_at <= versions.created_at
+            when threads.kind <> 'praise' and threads.proposal is null and threads.created_at <= versions.created_at
                 and coalesce(threads.resolved_at > versions.created_at, true)
                 then not exists (select from retired_risks where design = $1 and risk = threads.id)
-            when $4 and exists (select from comments where thread = threads.id and changes is not null) then true
+            when exists (select from comments where thread = threads.id and changes is not null) then true
             when threads.kind in ('nit', 'praise') then false
-            when $4 and exists (select from comments where thread = threads.id and outcome = 'agreed') then true
+            when exists (select from comments where thread = threads.id and outcome = 'agreed') then true
             when threads.resolved_at is null then threads.created_at > versions.created_at
             -- The merge resolved it, and no meeting said why.
             when threads.proposal is null and threads.resolved_at <= versions.created_at then false
@@ -74,7 +69,6 @@ async fn select(
         design.0,
         only.map(|thread| thread.0),
         limit,
-        with_outcomes,
     )
     .fetch_all(db)
     .await?;

@@ -16,7 +16,6 @@ pub(crate) mod assign;
 mod chosen_ids;
 mod conclude;
 mod context;
-mod debates;
 pub(crate) mod drafts;
 mod edit;
 mod late_drafts;

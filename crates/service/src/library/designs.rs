@@ -31,7 +31,6 @@ mod moving;
 mod owner;
 mod owners;
 mod propose;
-mod proposed_changes;
 mod recheck;
 mod references;
 mod rename;

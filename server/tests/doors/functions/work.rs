@@ -310,11 +310,6 @@ fn unsent() -> Vec<Row> {
 fn debates() -> Vec<Row> {
     let accepted = |ids: &FixtureIds| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")]);
     vec![
-        function("debates/list", Read, "done", accepted),
-        function("debates/changes", Read, "done", accepted),
-        function("debates/get", Read, "conflict not-merged", |ids| {
-            form(&[("team", &ids.slug), ("number", "2"), ("version", "1"), ("thread", &ids.thread)])
-        }),
         function("why/list", Read, "done", |ids| {
             Body::Json(json!({ "text": { "proposed": { "proposal": ids.proposal, "side": "live" } } }))
         }),

@@ -44,7 +44,7 @@ pub(super) async fn pass_question(
     if context.merged_version.is_none() {
         return Ok(None);
     }
-    let debate = db::debates::list(&mut *change.tx, context.design, Some(row.id), 1).await?.pop();
+    let debate = db::debates::find(&mut *change.tx, context.design, row.id).await?;
     let Some(debate) = debate.filter(|debate| debate.is_settled || debate.status == DebateStatus::Asked) else { return Ok(None) };
     let (me, late) = (change.by.account, db::debates::list_late(&mut *change.tx, &[row.id]).await?);
     let Some((posted, earlier)) = late.split_last() else { return Ok(None) };

@@ -1,12 +1,15 @@
 //! "Why?": the history of each passage of an accepted text, found by comparing its versions. Nothing is stored for this.
 
+use api::threads::DiffPoints;
 use api::why::{ExplainPassages, GetPassageHistory, ListPassageMarks};
 use async_trait::async_trait;
+use db::debates::DebateRow;
 use model::account::{Caller, Person};
+use model::debate::DebateStatus;
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::Kind;
+use model::thread::{CarriedChange, Kind, PointDiff};
 use model::why::{EntryKind, ExplainedText, PassageHistory, PassageMark};
 
 use self::explanation::Subject;
@@ -46,7 +49,7 @@ impl Handle<GetPassageHistory> for Service {
             history.entries.iter_mut().filter(|entry| entry.kind == EntryKind::Settled).take(MAX_COMPARED_THREADS).collect();
         for entry in settled {
             if let Some(thread) = &mut entry.thread
-                && let Some(debate) = db::debates::list(&self.db, subject.design, Some(thread.id), 1).await?.pop()
+                && let Some(debate) = db::debates::find(&self.db, subject.design, thread.id).await?
             {
                 thread.change = self.settled_change(caller, &debate).await?;
             }
@@ -87,6 +90,17 @@ impl Service {
         let words = FirstWords::load(&self.db, &ids, self.clock.now()).await?;
         let rows = db::threads::list_by_ids(&self.db, &ids).await?.into_iter();
         Ok(rows.filter(|row| row.kind == Kind::Blocking).map(|row| (row.by, words.beginning(row.id))).collect())
+    }
+
+    /// Compares a settled thread's passage and what its answer carries with the merged revision, because what later versions did to it is not this debate's outcome.
+    async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
+        let merged = db::revisions::list_times(&self.db, debate.proposal).await?.pop();
+        let Some((merged, _)) = merged.filter(|_| debate.status == DebateStatus::Settled) else { return Ok(None) };
+        let diff = DiffPoints { proposal: debate.proposal, to: ComparisonSide::Revision(merged), threads: vec![debate.thread] };
+        let Some(PointDiff { html, changed, carried, .. }) = self.handle(caller, diff).await?.pop() else { return Ok(None) };
+        let carried =
+            carried.into_iter().filter_map(|change| if let CarriedChange::Shown { html, .. } = change { Some(html) } else { None });
+        Ok(changed.then_some(html).into_iter().chain(carried).reduce(|all, next| format!("{all}<br>{next}")))
     }
 
     async fn authorize_subject(&self, caller: &Caller, text: ExplainedText) -> Result<Subject> {

@@ -1,16 +1,16 @@
-//! What stands beside the accepted text: "Why?", questions, and the passages that open proposals change.
+//! Which threads stand beside the accepted text, and who hears of a question about it.
 
-use api::debates::{AskAboutPassage, GetDebate, ListDebates, ListProposedChanges};
+use api::debates::AskAboutPassage;
 use api::designs::{ArchiveDesign, CreateProposal};
-use api::proposals::{CloseProposal, MergeProposal};
-use api::readers::SetRestricted;
+use api::proposals::MergeProposal;
 use api::threads::{Reply, ResolveThread};
+use api::why::{GetPassageHistory, ListPassageMarks};
 use model::account::Caller;
-use model::debate::{Debate, DebateStatus};
 use model::error::Result;
 use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
 use model::thread::Kind;
+use model::why::{EntryKind, EntryThread, ExplainedText, PassageHistory};
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
@@ -36,14 +36,29 @@ async fn propose(world: &World, who: &Caller, text: &str) -> ProposalId {
     proposal
 }
 
-/// Returns the marked threads with their passages in `text`, which is ASCII.
-async fn marked<'a>(world: &World, version: i32, text: &'a str) -> Vec<(ThreadId, &'a str)> {
-    let marks = world.service.call(&world.vi, ListDebates { team: SLUG.into(), number: 1, version }).await.unwrap();
-    marks.iter().map(|mark| (mark.thread, mark.place.map_or("", |(from, to)| &text[from as usize..to as usize]))).collect()
+fn accepted(version: i32) -> ExplainedText {
+    ExplainedText::Accepted { team: SLUG.into(), number: 1, version }
 }
 
-async fn debate(world: &World, version: i32, thread: ThreadId) -> Result<Debate> {
-    world.service.call(&world.vi, GetDebate { team: SLUG.into(), number: 1, version, thread }).await
+/// Returns the marked threads in text order, with their passages in `text`, which is ASCII.
+async fn marked<'a>(world: &World, version: i32, text: &'a str) -> Vec<(ThreadId, &'a str)> {
+    let mut found = Vec::new();
+    for mark in world.service.call(&world.vi, ListPassageMarks { text: accepted(version) }).await.unwrap() {
+        let passage = mark.place.map_or("", |(from, to)| &text[from as usize..to as usize]);
+        found.extend(mark.threads.iter().map(|thread| (*thread, passage)));
+    }
+    found
+}
+
+/// Opens the card that a link to a thread leads to.
+async fn card(world: &World, version: i32, id: ThreadId) -> Result<PassageHistory> {
+    world.service.call(&world.vi, GetPassageHistory { text: accepted(version), id }).await
+}
+
+/// Returns the thread's first entry on its card.
+async fn entry(world: &World, version: i32, id: ThreadId) -> (EntryKind, EntryThread) {
+    let entries = card(world, version, id).await.unwrap().entries;
+    entries.into_iter().find_map(|entry| Some((entry.kind, entry.thread.filter(|thread| thread.id == id)?))).unwrap()
 }
 
 fn question(version: i32, from: u32, to: u32) -> AskAboutPassage {
@@ -57,19 +72,19 @@ async fn notified(world: &World, thread: ThreadId) -> Vec<String> {
 }
 
 #[testkit::test]
-async fn only_resolved_points_that_blocked_or_got_a_reply_are_marked(db: PgPool) {
+async fn a_resolved_point_is_marked_only_if_it_blocked_or_got_a_reply(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let blocking = settle(&world, proposal, "twice", Kind::Blocking, None).await;
     let answered = settle(&world, proposal, "One table", Kind::Question, Some("It is enough.")).await;
     let nit = settle(&world, proposal, "entries", Kind::Nit, Some("Fixed.")).await;
     settle(&world, proposal, "Storage", Kind::Question, None).await;
-    let open = world.start_thread(&world.bo, proposal, "Every payment", Kind::Question).await;
-    assert_eq!(conflict_code(debate(&world, 1, blocking).await), "not-merged");
+    let open = world.start_thread(&world.bo, proposal, "Ledger", Kind::Question).await;
+    assert_eq!(conflict_code(card(&world, 1, blocking).await), "not-merged");
     merge(&world, proposal).await;
-    assert_eq!(marked(&world, 1, TEXT).await, [(blocking, "twice"), (answered, "One table")]);
-    assert_eq!(debate(&world, 1, nit).await.unwrap().comments.len(), 2, "a link opens an unmarked thread too");
-    assert_eq!(debate(&world, 1, open).await.unwrap().mark.status, DebateStatus::LeftOpen);
+    assert_eq!(marked(&world, 1, TEXT).await, [(open, "Ledger"), (blocking, "twice"), (answered, "One table")]);
+    assert_eq!(entry(&world, 1, nit).await.1.comments.len(), 2, "a link opens an unmarked thread too");
+    assert_eq!(entry(&world, 1, open).await.0, EntryKind::LeftOpen);
 }
 
 #[testkit::test]
@@ -85,16 +100,16 @@ async fn a_debate_follows_its_passage_through_versions_and_keeps_its_own_change(
     assert_eq!(marked(&world, 1, &TEXT.replace("twice", "once")).await, [(old, "once")], "an open proposal explains nothing yet");
     merge(&world, second).await;
 
-    assert_eq!(marked(&world, 2, &text).await, [(new, "A preface"), (old, "thrice")]);
-    let Debate { version, change, comments, .. } = debate(&world, 2, old).await.unwrap();
+    assert_eq!(marked(&world, 2, &text).await, [(new, "A preface comes first."), (old, "written thrice.")]);
+    let (_, EntryThread { change, comments, .. }) = entry(&world, 2, old).await;
     let change = change.unwrap();
     assert!(change.contains("twice") && change.contains("once") && !change.contains("thrice"), "{change}");
-    assert_eq!((version, comments[1].body.as_str()), (1, "Once is enough."));
-    assert_eq!(debate(&world, 2, new).await.unwrap().change, None);
+    assert_eq!(comments[1].body, "Once is enough.");
+    assert_eq!(entry(&world, 2, new).await.1.change, None);
 }
 
 #[testkit::test]
-async fn the_debates_of_twenty_proposals_are_placed_and_an_older_one_when_it_is_opened(db: PgPool) {
+async fn a_link_places_a_debate_that_is_older_than_the_twenty_placed_proposals(db: PgPool) {
     let world = World::new(db).await;
     let (mut threads, mut text) = (Vec::new(), TEXT.to_owned());
     for version in 1..=21 {
@@ -107,10 +122,7 @@ async fn the_debates_of_twenty_proposals_are_placed_and_an_older_one_when_it_is_
         threads.push(settle(&world, proposal, "twice", Kind::Blocking, None).await);
         merge(&world, proposal).await;
     }
-    let marks = marked(&world, 21, &text).await;
-    let unplaced: Vec<_> = marks.iter().filter(|(_, passage)| *passage != "twice").collect();
-    assert_eq!((marks.len(), unplaced), (21, vec![&(threads[0], "")]));
-    let (from, to) = debate(&world, 21, threads[0]).await.unwrap().mark.place.unwrap();
+    let (from, to) = card(&world, 21, threads[0]).await.unwrap().mark.place.unwrap();
     assert_eq!(&text[from as usize..to as usize], "twice");
 }
 
@@ -125,17 +137,18 @@ async fn questions_reach_the_people_of_the_debate_or_the_version_and_the_owner(d
 
     world.service.call(&world.di, Reply { id: None, thread: settled, body: "Is this still true?".into() }).await.unwrap();
     assert_eq!(notified(&world, settled).await, ["Ada", "Bo", "Cy"]);
-    assert!(debate(&world, 2, settled).await.unwrap().mark.resolved);
+    assert!(entry(&world, 2, settled).await.1.is_resolved);
 
     let asked = world.service.call(&world.di, question(2, 2, 8)).await.unwrap();
     assert_eq!(notified(&world, asked).await, ["Ada", "Cy"]);
-    assert_eq!(marked(&world, 2, &text).await, [(asked, "Ledger"), (settled, "Two tables")]);
+    let before = marked(&world, 2, &text).await;
+    assert_eq!((before[0], before[1].0), ((asked, "Ledger"), settled));
     world.service.call(&world.cy, Reply { id: None, thread: asked, body: "It books.".into() }).await.unwrap();
     assert!(notified(&world, asked).await.contains(&"Di".to_owned()));
     world.service.call(&world.di, ResolveThread { thread: asked, resolved: true }).await.unwrap();
-    let mark = debate(&world, 2, asked).await.unwrap().mark;
-    assert_eq!((mark.status, mark.resolved, mark.words.as_str()), (DebateStatus::Asked, true, "Why this name?"));
-    assert_eq!(marked(&world, 2, &text).await.len(), 2, "an answered question stays");
+    let (kind, thread) = entry(&world, 2, asked).await;
+    assert_eq!((kind, thread.is_resolved, thread.comments[0].body.as_str()), (EntryKind::Question, true, "Why this name?"));
+    assert_eq!(marked(&world, 2, &text).await, before, "an answered question stays");
 }
 
 #[testkit::test]
@@ -147,32 +160,4 @@ async fn a_question_needs_a_passage_of_an_accepted_text_that_is_not_archived(db:
     assert_eq!(conflict_code(world.service.call(&world.bo, question(2, 2, 8)).await), "not-accepted-yet");
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert_eq!(conflict_code(world.service.call(&world.bo, question(1, 2, 8)).await), "archived");
-}
-
-#[testkit::test]
-async fn a_restricted_debate_is_not_read_through_another_design(db: PgPool) {
-    let world = World::new(db).await;
-    let proposal = world.draft_proposal().await;
-    let thread = settle(&world, proposal, "twice", Kind::Blocking, None).await;
-    merge(&world, proposal).await;
-    let (number, _) = world.create_design().await;
-    world.service.call(&world.di, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
-    assert_eq!(debate(&world, 1, thread).await.unwrap_err().status(), 404);
-    assert_eq!(
-        conflict_code(world.service.call(&world.vi, GetDebate { team: SLUG.into(), number, version: 1, thread }).await),
-        "not-merged"
-    );
-}
-
-#[testkit::test]
-async fn an_open_proposal_is_shown_at_the_passage_that_it_changes(db: PgPool) {
-    let world = World::new(db).await;
-    merge(&world, world.draft_proposal().await).await;
-    let proposal = propose(&world, &world.cy, &TEXT.replace("One table", "Two tables")).await;
-    let list = || world.service.call(&world.vi, ListProposedChanges { team: SLUG.into(), number: 1, version: 1 });
-    let changes = list().await.unwrap();
-    let found: Vec<_> = changes.iter().map(|change| (change.proposal, change.by.name.as_str(), &TEXT[change.at as usize..])).collect();
-    assert_eq!(found, [(2, "Cy", "One table holds the entries.\n")]);
-    world.service.call(&world.cy, CloseProposal::new(proposal, "Not now.")).await.unwrap();
-    assert_eq!(list().await.unwrap(), []);
 }

@@ -1,12 +1,14 @@
 //! Drafts that a merge overtook can still be posted, as questions about the accepted text.
 
-use api::debates::{AskAboutPassage, GetDebate, ListDebates};
+use api::debates::AskAboutPassage;
 use api::proposals::MergeProposal;
 use api::reviews::GetReviewBoard;
 use api::threads::{AnswerPoint, DiscardDraft, ListThreads, PublishDraft, ResolveThread, StartThread};
+use api::why::ExplainPassages;
 use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
 use model::thread::{Kind, NewThread, Outcome, Thread, ThreadTarget};
+use model::why::EntryKind;
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World};
 
@@ -26,11 +28,11 @@ async fn merge(world: &World, proposal: ProposalId) {
 /// Returns the passage and the first comment of each question on the accepted text, as a viewer finds them.
 async fn questions(world: &World) -> Vec<(String, String)> {
     let mut found = Vec::new();
-    for mark in world.service.call(&world.vi, ListDebates { team: SLUG.into(), number: 1, version: 1 }).await.unwrap() {
-        let debate =
-            world.service.call(&world.vi, GetDebate { team: SLUG.into(), number: 1, version: 1, thread: mark.thread }).await.unwrap();
-        assert_eq!(debate.kind, Kind::Question);
-        found.push((debate.quote, debate.comments[0].body.clone()));
+    let request = ExplainPassages { team: SLUG.into(), number: 1, quote: None, version: None, proposal: None };
+    for entry in world.service.call(&world.vi, request).await.unwrap().into_iter().flat_map(|passage| passage.entries) {
+        assert_eq!(entry.kind, EntryKind::OpenQuestion);
+        let thread = entry.thread.unwrap();
+        found.push((thread.quote, thread.comments[0].body.clone()));
     }
     found.sort();
     found

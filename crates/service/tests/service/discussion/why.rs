@@ -180,7 +180,8 @@ async fn a_restricted_history_is_read_neither_directly_nor_through_another_desig
     world.service.call(&world.di, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
     assert_eq!(world.service.call(&world.vi, all_passages()).await.unwrap_err().status(), 404);
     for text in [accepted(2), ExplainedText::Proposed { proposal, side: ComparisonSide::Live }] {
-        assert_eq!(world.service.call(&world.vi, ListPassageMarks { text }).await.unwrap_err().status(), 404);
+        assert_eq!(world.service.call(&world.vi, ListPassageMarks { text: text.clone() }).await.unwrap_err().status(), 404);
+        assert_eq!(world.service.call(&world.vi, GetPassageHistory { text, id: thread }).await.unwrap_err().status(), 404);
     }
     let text = ExplainedText::Accepted { team: SLUG.into(), number, version: 1 };
     assert_eq!(conflict_code(world.service.call(&world.vi, GetPassageHistory { text, id: thread }).await), "not-merged");

@@ -11,7 +11,6 @@ use model::sentence::truncate_quote;
 use model::thread::Comment;
 use model::why::{EntryKind, HistoryEntry, PassageHistory, PassageMark, Piece, Rival};
 
-use super::super::debates::MARK_CHARS;
 use super::super::list::by_thread;
 use super::events::Event;
 use super::explanation::{Explanation, Subject};
@@ -28,6 +27,9 @@ const FRAME_BYTES: usize = 300;
 
 /// Enough of a comment's Markdown for the words of a line.
 const MAX_PARSED_BYTES: usize = 500;
+
+/// About two lines of the margin, which cuts off the rest.
+const MARK_CHARS: usize = 100;
 
 /// How many changes of one proposal an entry shows.
 const MAX_CHANGES: usize = 3;

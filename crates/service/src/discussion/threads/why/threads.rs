@@ -11,11 +11,16 @@ use model::revision::ComparisonSide;
 use model::why::{EntryKind, EntryThread, HistoryEntry};
 
 use super::super::ask::find_owner;
-use super::super::debates::{MAX_DEBATES, MAX_PLACED_PROPOSALS};
 use super::super::questions::find_waiting;
 use super::events::Event;
 use super::lineage::Lineage;
 use crate::{Result, Service};
+
+/// More marks than this would bury the text.
+const MAX_DEBATES: i64 = 500;
+
+/// Each costs loading several texts. The debates of older ones are listed, and placed when they are opened.
+const MAX_PLACED_PROPOSALS: usize = 20;
 
 type Place = Option<(u32, u32)>;
 
@@ -64,9 +69,9 @@ fn events_of(
 impl Service {
     /// Returns the threads that the accepted text marks, and the `linked` one in any case.
     pub(super) async fn thread_events(&self, lineage: &Lineage, linked: Option<ThreadId>) -> Result<Vec<Event>> {
-        let mut debates = db::debates::list_with_outcomes(&self.db, lineage.design, MAX_DEBATES).await?;
-        if linked.is_some() {
-            debates.extend(db::debates::list(&self.db, lineage.design, linked, 1).await?);
+        let mut debates = db::debates::list(&self.db, lineage.design, MAX_DEBATES).await?;
+        if let Some(linked) = linked {
+            debates.extend(db::debates::find(&self.db, lineage.design, linked).await?);
         }
         let debates: HashMap<ThreadId, DebateRow> =
             debates.into_iter().filter(|debate| debate.version <= lineage.last).map(|debate| (debate.thread, debate)).collect();
