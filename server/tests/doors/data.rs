@@ -74,7 +74,6 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
         viewer: String::new(),
         session: own("select encode(id, 'hex') from sessions where account = $1").await,
         token: own("select id::text from tokens where account = $1").await,
-        item: own("select id::text from inbox where account = $1 limit 1").await,
         picture,
         share: own("select id::text from shares where created_by = $1").await,
         link: shared.rsplit('/').next().expect("a secret").into(),

@@ -27,8 +27,6 @@ pub struct FixtureIds {
     pub session: String,
     /// One of Ada's tokens.
     pub token: String,
-    /// An entry in Ada's inbox.
-    pub item: String,
     /// The name of a picture that Ada uploaded.
     pub picture: String,
     /// A read link to D-2's text.

@@ -144,7 +144,7 @@ async fn an_admin_can_become_a_reader_but_not_unnoticed(db: PgPool) {
     admin.rpc("readers/join", &design("1")).await.assert_ok();
     assert!(tells_secret(&fixture, &admin.rpc("designs/get", &design("1")).await.text));
     assert_eq!(classify(&admin.rpc("designs/get", &design("2")).await), "hidden");
-    assert!(fixture.person(READER).rpc("inboxes/get", &[("list", "turn")]).await.text.contains("added themselves as a reader"));
+    assert!(fixture.person(READER).rpc("home/get", &[("all_teams", "false")]).await.text.contains("added themselves as a reader"));
 }
 
 #[testkit::test]

@@ -1,20 +1,9 @@
-//! The inbox, watching, and notifications by e-mail and chat.
+//! Watching, and notifications by e-mail and chat.
 
-use model::ids::{InboxId, ProposalId};
-use model::inbox::{InboxItem, InboxList};
+use model::ids::ProposalId;
 use model::mailing::{ChatPreference, Chatting, EmailPreference};
-use model::page::Page;
 
 operations! {
-    /// Returns one of the caller's inbox lists across all their teams, newest first, 50 per page.
-    GetInbox { list: InboxList, after: Option<String> } -> Page<InboxItem>, rpc: "/rpc/inboxes/get";
-
-    /// Marks an item as done. For an item in "Watching", this also stops watching the proposal.
-    MarkInboxItemDone { item: InboxId } -> (), rpc: "/rpc/inboxes/put_away";
-
-    /// Moves a done item back to its list. Conflicts: `there-already`.
-    RestoreInboxItem { item: InboxId } -> (), rpc: "/rpc/inboxes/bring_back";
-
     /// Returns whether the caller watches a proposal.
     IsWatching { proposal: ProposalId } -> bool, rpc: "/rpc/inboxes/watches", continue_as: true;
 

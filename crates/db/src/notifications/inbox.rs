@@ -1,7 +1,6 @@
 //! Inbox entries: turns and watched proposals. There is one open entry per account, reason and subject, and a repeat updates it.
 
-use model::error::AppError;
-use model::ids::{AccountId, InboxId, ProposalId, TeamId, ThreadId};
+use model::ids::{AccountId, ProposalId, TeamId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use platform::clock::fresh_id;
 use sqlx::PgExecutor;
@@ -9,24 +8,20 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use crate::{DbError, OnConstraint, Writer};
+use crate::Writer;
 
 mod decisions;
 mod entries;
 mod feedback;
-mod lists;
 mod open_turns;
 mod review_requests;
-mod waiting;
 mod watching;
 
 pub use decisions::insert_decision;
-pub use entries::{InboxRow, load_entries};
+pub use entries::{InboxPosition, InboxRow, load_entries};
 pub use feedback::{FeedbackCounts, end_answers, end_checked_answers, fold_feedback};
-pub use lists::{InboxPosition, list_done, list_turns, list_watched};
 pub use open_turns::{OpenTurn, list_open_turns};
 pub use review_requests::sync_review_requests;
-pub use waiting::{WaitingProposal, list_waiting};
 pub use watching::{WatcherUpdate, is_watching, notify_watchers, unwatch, watch};
 
 /// A "Your turn" entry to add for several accounts.
@@ -123,44 +118,4 @@ pub async fn list_affected_accounts(db: impl PgExecutor<'_>, proposals: &[Propos
     let ids: Vec<Uuid> = proposals.iter().map(|proposal| proposal.0).collect();
     let accounts = sqlx::query_scalar!("select distinct account from inbox where proposal = any($1) and done_at is null", &ids);
     Ok(accounts.fetch_all(db).await?.into_iter().map(AccountId).collect())
-}
-
-/// Dismisses one of the account's entries (in `team` only, if given). Returns whether the entry exists.
-pub async fn dismiss(db: &mut Writer, account: AccountId, team: Option<TeamId>, item: InboxId, at: OffsetDateTime) -> sqlx::Result<bool> {
-    let done = sqlx::query!(
-        "
-        update inbox set done_at = coalesce(done_at, $4), put_away = put_away or done_at is null
-        where id = $1 and account = $2 and ($3::uuid is null or team = $3)
-        ",
-        item.0,
-        account.0,
-        team.map(|team| team.0),
-        at,
-    )
-    .execute(&mut **db)
-    .await?;
-    Ok(done.rows_affected() == 1)
-}
-
-/// Restores an entry without sending an e-mail and returns whether it exists. Fails with `duplicate` if a newer one is open.
-pub async fn restore(
-    db: &mut Writer,
-    account: AccountId,
-    team: Option<TeamId>,
-    item: InboxId,
-    duplicate: impl FnOnce() -> AppError,
-) -> Result<bool, DbError> {
-    let done = sqlx::query!(
-        "
-        update inbox set done_at = null, put_away = false, untold_since = null
-        where id = $1 and account = $2 and ($3::uuid is null or team = $3)
-        ",
-        item.0,
-        account.0,
-        team.map(|team| team.0),
-    )
-    .execute(&mut **db)
-    .await
-    .on_constraint("inbox_open_key", duplicate)?;
-    Ok(done.rows_affected() == 1)
 }

@@ -33,21 +33,16 @@
 //! | a follow-up's or a re-check's date approaches or passes | its person; the design's owner, or else the admins | |
 //! | it is closed, or its design is archived or ended | everyone again, once that is undone | everyone |
 //!
-//! No one is e-mailed about their own actions. Users can mark an entry as done and restore it. Watchers see the proposal's latest event,
+//! No one is e-mailed about their own actions. Users can mark a row of Home as done and undo that. Watchers see the proposal's latest event,
 //! which does not make it their turn. Nor does a decision, of which its authors get a message.
 
 mod decided;
 mod kinds;
-mod list;
 mod sentences;
 
 pub use decided::Decided;
-pub use list::{InboxList, describe_awaited};
 use serde::{Deserialize, Serialize};
-use time::OffsetDateTime;
 
-use crate::account::Person;
-use crate::ids::InboxId;
 use crate::review::Verdict;
 
 /// Why an entry is in a user's inbox.
@@ -314,26 +309,6 @@ pub struct InboxDetail {
     /// Whether a request for access stands for an invitation that could not let its person in.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub joined: bool,
-}
-
-/// A row in an inbox list.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct InboxItem {
-    /// The id for marking it as done or restoring it; `None` if the row depends on other people's actions.
-    pub id: Option<InboxId>,
-    /// The sentence that follows the name: "asked you to review revision 2".
-    pub what: String,
-    pub who: Person,
-    /// `D-12` and its title.
-    pub design: String,
-    /// The design's title.
-    pub title: String,
-    /// The team's name.
-    pub team: String,
-    /// An in-app link.
-    pub link: String,
-    #[serde(with = "time::serde::rfc3339")]
-    pub at: OffsetDateTime,
 }
 
 #[cfg(test)]

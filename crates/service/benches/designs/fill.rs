@@ -164,7 +164,7 @@ async fn insert_outcomes(db: &PgPool) {
     }
 }
 
-/// Inserts 2,000 entries into each stored list of every inbox, about proposals from the whole team.
+/// Inserts 2,000 open, watched and done entries each into every inbox, about proposals from the whole team.
 async fn insert_inbox_entries(db: &PgPool, people: &[Uuid]) {
     let insert = "insert into inbox (id, account, team, proposal, reason, actor, at, done_at)
         select gen_random_uuid(), people.id, designs.team, proposals.id, kinds.reason, proposals.created_by,

@@ -1,4 +1,4 @@
-//! Latency benchmark for lists, filters and searches in a team of 10,000 designs, and for Home and an inbox with 2,000 entries per list (100 ms at
+//! Latency benchmark for lists, filters and searches in a team of 10,000 designs, and for Home with 6,000 entries in the inbox (100 ms at
 //! the 95th percentile each), and for the gate of a proposal with 50 reviewers and 500 threads (20 ms).
 //!
 //! `DATABASE_URL=postgres://… cargo bench -p service --bench designs` creates a temporary database on that server, fills it (about five
@@ -13,10 +13,8 @@ use std::time::{Duration, Instant};
 
 use api::designs::BrowseDesigns;
 use api::home::GetHome;
-use api::inboxes::GetInbox;
 use api::reviews::GetGate;
 use model::design::{DesignFilter, DesignState};
-use model::inbox::InboxList;
 use model::listing::{ListQuery, Sort, StatusFilter};
 use model::proposal::ProposalState;
 use platform::clock::Clock;
@@ -89,13 +87,6 @@ async fn measure(db: &PgPool) -> bool {
         service.call(&caller, GetHome { all_teams: false, rows: 0 }).await.expect("an answer").rows.len()
     };
     within_target &= time_query("home: first visit in a minute", LIST_TARGET, first_visit).await;
-    for list in InboxList::ALL {
-        let question = format!("inbox: {}", list.name());
-        within_target &= time_query(&question, LIST_TARGET, async || {
-            service.call(&caller, GetInbox { list, after: None }).await.expect("an answer").items.len()
-        })
-        .await;
-    }
     within_target &=
         time_query("what every page says waits", LIST_TARGET, async || service.get_me(&caller).await.expect("an answer").waiting as usize)
             .await;

@@ -54,9 +54,6 @@ fn tokens_and_inbox() -> Vec<Row> {
         function("home/get", Account, "done", |_| form(&[("all_teams", "true")])),
         function("home/done", Read, "done", |ids| form(&[("proposal", &ids.proposal), ("done", "false")])).except(Visitor, "forbidden"),
         function("home/nudge", Discuss, "conflict not-open", |ids| form(&[("proposal", &ids.merged)])),
-        function("inboxes/get", Account, "done", |_| form(&[("list", "turn")])),
-        function("inboxes/put_away", Account, "missing", |ids| form(&[("item", &ids.item)])),
-        function("inboxes/bring_back", Account, "missing", |ids| form(&[("item", &ids.item)])),
         function("inboxes/watches", Read, "done", |ids| form(&[("proposal", &ids.proposal)])),
         function("inboxes/watch", Read, "done", |ids| form(&[("proposal", &ids.proposal), ("watched", "true")]))
             .except(Visitor, "forbidden"),

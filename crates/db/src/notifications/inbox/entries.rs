@@ -8,8 +8,14 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::InboxPosition;
 use crate::decode::{parse_enum, person};
+
+/// An entry, and when its event happened. A repeated event keeps the id and changes the time.
+#[derive(Clone, Copy, Debug)]
+pub struct InboxPosition {
+    pub id: Uuid,
+    pub at: OffsetDateTime,
+}
 
 /// An entry with the names of what it is about.
 pub struct InboxRow {
@@ -34,7 +40,7 @@ pub struct InboxRow {
     pub slug: String,
     /// The team's name.
     pub team: String,
-    /// The list's sort key.
+    /// The time of its position.
     pub at: OffsetDateTime,
 }
 

@@ -5,7 +5,7 @@ use db::inbox::InboxRow;
 use model::account::Membership;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
-use model::inbox::{InboxItem, InboxReason, QuestionTurn};
+use model::inbox::{InboxReason, QuestionTurn};
 use model::next_step::{NextStep, STUCK_AFTER, Step, StepFacts};
 use model::role::Permission;
 use model::sentence::{say_day, truncate_quote};
@@ -15,7 +15,7 @@ use time::{Date, Duration, OffsetDateTime};
 
 use super::ENDED_FOR;
 use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
-use crate::notifications::inbox::inbox_item;
+use crate::notifications::inbox::entry_link;
 use crate::notifications::links::proposal_address;
 use crate::notifications::news;
 
@@ -155,8 +155,7 @@ impl Listed<'_> {
             // An accepted design may have been renamed since its first proposal.
             row.title.clone_from(&turn.title);
         }
-        let item = inbox_item(turn);
-        (row.turn, row.at) = (true, item.at);
+        (row.turn, row.at) = (true, turn.at);
         if row.section == Section::Ready && reason == InboxReason::Verdict {
             return;
         }
@@ -164,11 +163,16 @@ impl Listed<'_> {
         let news = match reviews {
             // The sum has all reviews and points already.
             Some(reviews) => reviews + &and_more(1 + usize::try_from(self.row.other_turns).unwrap_or_default()),
-            None => format!("{}{note} {}{}", item.who.name, item.what, and_more(usize::try_from(self.row.turns).unwrap_or_default())),
+            None => format!(
+                "{}{note} {}{}",
+                turn.actor.name,
+                turn.detail.sentence(reason),
+                and_more(usize::try_from(self.row.turns).unwrap_or_default())
+            ),
         };
         let is_named = self.next.as_ref().is_some_and(|next| news::names_step(reason, next));
         row.sentence = if is_named { news } else { self.with_next_step(Some(news)) };
-        row.link = item.link;
+        row.link = entry_link(&turn);
         if self.next.as_ref().is_some_and(|next| next.is_yours && next.step == Step::Review) {
             row.action = Some(RowAction::Review);
             row.deadline = self.row.due.map(|due| self.deadline(due));
@@ -176,8 +180,8 @@ impl Listed<'_> {
     }
 
     fn add_recheck(&self, row: &mut HomeRow, turn: InboxRow) {
-        let InboxItem { title, link, at, .. } = inbox_item(turn);
-        (row.turn, row.at, row.title, row.link) = (true, at, title, link);
+        row.link = entry_link(&turn);
+        (row.turn, row.at, row.title) = (true, turn.at, turn.title);
         let Some(recheck) = &self.row.standing.recheck else { return };
         row.sentence =
             format!("Does it still hold? {}{}", recheck.sentence(), and_more(usize::try_from(self.row.turns).unwrap_or_default()));
@@ -187,9 +191,10 @@ impl Listed<'_> {
     /// The row is about the design, although the question is kept with one of its merged proposals.
     fn add_question(&self, row: &mut HomeRow, turn: InboxRow) {
         let words = turn.note.as_deref().map_or_default(|words| format!(": “{}”", quote(words)));
-        let InboxItem { who, what, title, link, at, .. } = inbox_item(turn);
-        row.sentence = format!("{} {what}{words}{}", who.name, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
-        (row.turn, row.at, row.by, row.title, row.link) = (true, at, who, title, link);
+        let what = turn.detail.sentence(turn.reason);
+        row.sentence = format!("{} {what}{words}{}", turn.actor.name, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+        row.link = entry_link(&turn);
+        (row.turn, row.at, row.by, row.title) = (true, turn.at, turn.actor, turn.title);
         row.place.clone_from(&self.team.name);
     }
 

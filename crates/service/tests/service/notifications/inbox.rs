@@ -7,6 +7,7 @@ use api::proposals::{CloseProposal, MergeProposal, ReopenProposal, SendForReview
 use api::reviews::GetReviewBoard;
 use api::threads::{Reply, ResolveThread};
 use bus::Hint;
+use db::inbox::InboxPosition;
 use model::account::Caller;
 use model::error::AppError;
 use model::review::Verdict;
@@ -15,7 +16,6 @@ use model::token::Scope;
 use sqlx::PgPool;
 use testkit::world::{SLUG, World};
 
-mod old_clients;
 mod requests;
 
 #[testkit::test]
@@ -209,6 +209,29 @@ async fn a_watcher_has_a_row_without_it_being_their_turn(db: PgPool) {
     watch(false).await;
     assert_eq!(rows().await, []);
     assert!(matches!(world.service.call(&world.eve, SetWatching { proposal, watched: true }).await, Err(AppError::NotFound(_))));
+}
+
+/// A watcher's e-mails are written from this entry.
+#[testkit::test]
+async fn a_watchers_entry_has_the_latest_event(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    let latest = async || {
+        let (id, at) = sqlx::query_as("select id, at from inbox where reason = 'watched'").fetch_one(&world.db).await.unwrap();
+        let entry = db::inbox::load_entries(&world.db, &[InboxPosition { id, at }]).await.unwrap().remove(0);
+        format!("{} {}", entry.actor.name, entry.detail.sentence(entry.reason))
+    };
+    world.service.call(&world.vi, SetWatching { proposal, watched: true }).await.unwrap();
+    world.send(proposal).await.unwrap();
+    assert_eq!(latest().await, "Ada sent revision 1");
+    world.start_thread(&world.cy, proposal, "twice", Kind::Nit).await;
+    assert_eq!(latest().await, "Cy commented on “twice”");
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    assert_eq!(latest().await, "Bo approved revision 1");
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Later.")).await.unwrap();
+    assert_eq!(latest().await, "Ada closed it");
+    world.service.call(&world.cy, ReopenProposal { proposal }).await.unwrap();
+    assert_eq!(latest().await, "Cy reopened it");
 }
 
 #[testkit::test]

@@ -100,7 +100,9 @@ async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
     let links: HashSet<String> = first.page.items.into_iter().chain(second.page.items).map(|row| row.link).collect();
     assert_eq!((first.total, links.len(), second.page.next), (60, 60, None));
     assert_eq!(second.total, 60);
-    assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some("x".into()) }).await), "after");
+    for word in ["", "x", "1.x", "99999999999999999999999999.00000000000000000000000000000000", "-1.x", "\0"] {
+        assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some(word.into()) }).await), "after", "{word:?}");
+    }
 }
 
 #[testkit::test]
