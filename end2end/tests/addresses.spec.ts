@@ -3,11 +3,11 @@ import { REFUSED, test } from '../fixtures/servers/company.ts'
 import { openDialog } from '../fixtures/pages/dialogs.ts'
 import { hydrated } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
-import { callAs } from '../fixtures/clients/rpc.ts'
+import { createInvitation } from '../fixtures/clients/rpc.ts'
 
 test('signing up asks for the code that was mailed to the address', async ({ team, mail }) => {
   team.allowErrors(REFUSED)
-  const { link } = await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role: 'editor' })
+  const link = await createInvitation(team, 'editor')
   const email = `nia@${team.slug}.example.org`
   const { page } = await team.visit()
   await page.goto(link)

@@ -2,14 +2,14 @@
 import { hire, OPERATOR, REFUSED, signInWithAcme, test } from '../fixtures/servers/company.ts'
 import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, PASSWORD, signIn } from '../fixtures/quorum.ts'
-import { callAs } from '../fixtures/clients/rpc.ts'
+import { createInvitation } from '../fixtures/clients/rpc.ts'
 
 const OFF = 'Passwords are switched off on this Quorum.'
 
 test('pages offer only company sign-in, and the form for passwords lets only the operator in', async ({ team, quorum, provider }) => {
   team.allowErrors(REFUSED)
   const ann = team.addMember('Ann')
-  const { link: invitation } = await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role: 'editor' })
+  const invitation = await createInvitation(team, 'editor')
   expect(quorum.command('sign-in', 'passwords', 'operators')).toContain(ann)
   expect(() => quorum.command('account', 'reset', '--email', ann, '--public-url', quorum.url)).toThrow(OFF)
 

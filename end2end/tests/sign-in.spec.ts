@@ -5,7 +5,7 @@ import { endSession } from '../fixtures/network/disruptions.ts'
 import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Role, type TestTeam, type Visitor } from '../fixtures/quorum.ts'
 import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
-import { callAs, startSession } from '../fixtures/clients/rpc.ts'
+import { createInvitation, startSession } from '../fixtures/clients/rpc.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'
 
@@ -230,11 +230,6 @@ async function setPassword (page: Page, link: string, password: string): Promise
   await hydrated(page)
   await page.getByLabel('New password').fill(password)
   await page.getByRole('button', { name: 'Set password' }).click()
-}
-
-/** Returns the link of a new invitation. */
-async function createInvitation (team: TestTeam, role: Role): Promise<string> {
-  return (await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role })).link
 }
 
 /** Returns the names of the offline copies in this browser. */

@@ -74,7 +74,7 @@ await step('after signing out, Glewlwyd shows its form again', async () => {
 await step('an invitation needs no link', async () => {
   await setProvider(SECRET, ' --invited-only')
   assert.equal(await signIn(max), null)
-  await ines.rpc('teams/invite', { team: TEAM, email: max.email, role: 'commenter' })
+  await ines.rpc('teams/invite_people', { team: TEAM, emails: max.email, role: 'commenter' })
   assert.equal(await roleOf(max), 'commenter')
 })
 

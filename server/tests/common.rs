@@ -19,6 +19,7 @@ use ipnet::IpNet;
 use model::account::Caller;
 use model::ids::{AccountId, TeamId};
 use model::role::Role;
+use model::team::{Invited, NewLink};
 use model::token::Scope;
 use platform::clock::{Clock, fresh_id};
 use platform::public_url::PublicUrl;
@@ -224,6 +225,13 @@ impl Server {
 }
 
 impl Person {
+    /// Invites one address, or with an empty one anybody who has the link.
+    pub async fn invite(&self, team: &str, email: &str, role: &str) -> NewLink {
+        let mut invited: Vec<Invited> = self.rpc("teams/invite_people", &[("team", team), ("emails", email), ("role", role)]).await.json();
+        let Invited { link, skipped, .. } = invited.remove(0);
+        link.unwrap_or_else(|| panic!("{skipped:?}"))
+    }
+
     pub fn caller(&self) -> Caller {
         Caller {
             account: self.account,

@@ -3,7 +3,7 @@
 use api::proposals::{MergeProposal, SendForReview};
 use api::reviews::SubmitReview;
 use api::shares::CreateShare;
-use api::teams::{AllowGuests, Invite};
+use api::teams::AllowGuests;
 use api::threads::StartThread;
 use model::account::Caller;
 use model::ids::{ProposalId, TeamId};
@@ -52,7 +52,7 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
         .call(&author, MergeProposal { summary: "Kestrels may forget.".into(), ..MergeProposal::new(cache, 1) })
         .await
         .expect("version 1");
-    let link = service.call(&root.caller(), Invite { team: SLUG.into(), email: None, role: Role::Viewer }).await.expect("a link").link;
+    let link = root.invite(SLUG, "", "viewer").await.link;
     service.call(&root.caller(), AllowGuests { team: SLUG.into(), allowed: true }).await.expect("guests");
     let share = NewShare { proposal: cache, revision: 1, kind: ShareKind::Read, name: String::new(), email: String::new(), days: 14 };
     let shared = service.call(&author, CreateShare { share }).await.expect("a read link").link;

@@ -5,7 +5,7 @@ use model::ids::TeamId;
 use model::instance::InstanceStatus;
 use model::mailing::Delivery;
 use model::role::Role;
-use model::team::{Invitation, NewLink};
+use model::team::Invitation;
 use sqlx::PgPool;
 use time::Duration;
 use tokio_util::sync::CancellationToken;
@@ -51,7 +51,7 @@ impl Office {
 
     /// Returns the secret of the link that the inviter is shown.
     pub async fn invite(&self, email: &str) -> String {
-        let link: NewLink = self.ada.rpc("teams/invite", &[("team", "payments"), ("email", email), ("role", "viewer")]).await.json();
+        let link = self.ada.invite("payments", email, "viewer").await;
         assert!(link.mailed);
         link.link.rsplit('/').next().unwrap().into()
     }

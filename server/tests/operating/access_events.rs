@@ -64,7 +64,7 @@ async fn changes_to_groups_invitations_and_offline_copies_are_events(db: PgPool)
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
     olive.rpc("groups/make", &[("team", "payments"), ("name", "security")]).await.assert_ok();
-    olive.rpc("teams/invite", &[("team", "payments"), ("email", "bo@example.org"), ("role", "editor")]).await.assert_ok();
+    olive.invite("payments", "bo@example.org", "editor").await;
     let (group, invitation) = (first_id(&olive, "groups/list").await, first_id(&olive, "teams/invitations").await);
     let (group, account) = (("group", group.as_str()), ada.account.to_string());
     for (function, form, event) in [

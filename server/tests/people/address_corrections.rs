@@ -39,7 +39,7 @@ async fn the_old_address_is_told_and_what_was_sent_there_ends(db: PgPool) {
     let link = mailed_link(&server, &bo.email).await;
     bo.rpc("accounts/send_email_code", &[]).await.assert_ok();
     let code = mail.next().await.code();
-    olive.rpc("teams/invite", &[("team", "payments"), ("email", &bo.email), ("role", "editor")]).await.assert_ok();
+    olive.invite("payments", &bo.email, "editor").await;
     let invitation = mail.next().await.secret();
     assert_eq!([correct(&olive, &bo, &olive.email).await.status, correct(&olive, &olive, "o@example.org").await.status], [422, 409]);
 

@@ -1,7 +1,6 @@
 //! Confirming and changing an account's e-mail address.
 
 use model::role::Role;
-use model::team::NewLink;
 use serde_json::Value;
 use sqlx::PgPool;
 use time::Duration;
@@ -68,7 +67,7 @@ async fn without_mail_a_change_is_immediate_and_unconfirmed(db: PgPool) {
 async fn signing_up_with_an_address_that_was_not_invited_needs_a_code(db: PgPool) {
     let server = with_mail(db).await;
     let ada = server.create_member(server.create_team("payments").await, "ada", Role::Admin).await;
-    let link: NewLink = ada.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", "editor")]).await.json();
+    let link = ada.invite("payments", "", "editor").await;
     let (invitation, browser) = (link.link.rsplit('/').next().unwrap(), server.browser());
     let form = [("invitation", invitation), ("name", "Cy"), ("email", "cy@example.org"), ("password", PASSWORD)];
     assert_eq!(browser.rpc("accounts/sign_up", &form).await.status, 422);

@@ -3,7 +3,6 @@
 use model::account::Me;
 use model::instance::ProviderSettings;
 use model::role::Role;
-use model::team::NewLink;
 use serde_json::json;
 use service::Actor;
 use sqlx::PgPool;
@@ -11,10 +10,6 @@ use time::Duration;
 
 use crate::people::company_rules::with_rules;
 use crate::signing_in::provider::{Company, claims};
-
-async fn invite(company: &Company, team: &str, email: &str, role: &str) -> NewLink {
-    company.olive.rpc("teams/invite", &[("team", team), ("email", email), ("role", role)]).await.json()
-}
 
 fn roles(me: &Me) -> Vec<(&str, Role)> {
     me.teams.iter().map(|team| (team.slug.as_str(), team.role)).collect()
@@ -26,9 +21,9 @@ async fn only_a_verified_address_gets_its_valid_invitations_where_only_the_invit
     let (server, acme) = (&company.server, &company.acme);
     server.service.set_provider(&ProviderSettings { makes_accounts: false, ..acme.settings() }, Actor::default()).await.unwrap();
     server.add_member(server.create_team("search").await, &company.olive, Role::Admin).await;
-    invite(&company, "payments", "Ada@example.org", "admin").await;
-    invite(&company, "search", "ada@example.org", "viewer").await;
-    invite(&company, "search", "bo@example.org", "viewer").await;
+    company.olive.invite("payments", "Ada@example.org", "admin").await;
+    company.olive.invite("search", "ada@example.org", "viewer").await;
+    company.olive.invite("search", "bo@example.org", "viewer").await;
     let is_refused = async |name: &str, changes| acme.sign_in(&server.browser(), &claims(name, changes)).await.status == 403;
     assert!(is_refused("ada", json!({ "email_verified": false })).await && is_refused("ada+1", json!({})).await);
     assert!(company.problem().await.ends_with("Their subject is “id of ada+1”."));
@@ -44,7 +39,7 @@ async fn an_existing_account_gets_the_invitations_to_its_own_verified_address(db
     let company = Company::start(db).await;
     company.enter("ada", json!({})).await;
     company.enter("bo", json!({})).await;
-    let link = invite(&company, "payments", "ada@example.org", "editor").await.link;
+    let link = company.olive.invite("payments", "ada@example.org", "editor").await.link;
     assert!(company.enter("ada", json!({ "email_verified": false })).await.1.teams.is_empty());
     assert!(company.enter("bo", json!({ "email": "ada@example.org" })).await.1.teams.is_empty(), "the address is another account's");
 

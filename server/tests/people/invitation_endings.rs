@@ -18,13 +18,17 @@ async fn start(db: PgPool) -> (Server, Person) {
     (server, admin)
 }
 
-async fn invite_to(team: &str, admin: &Person, email: &str) -> String {
-    let link: NewLink = admin.rpc("teams/invite", &[("team", team), ("email", email), ("role", "admin")]).await.json();
-    link.link.rsplit('/').next().unwrap().to_owned()
+/// Returns the secret of an invitation to any address. A page invites no member and nobody twice, but a stored invitation can have such an
+/// address, so the address is written afterwards.
+async fn invite(server: &Server, admin: &Person, email: &str) -> String {
+    let link = admin.invite("payments", "spare@example.org", "admin").await;
+    let readdress = sqlx::query("update invitations set email = nullif($1, '') where email = 'spare@example.org'");
+    readdress.bind(email).execute(&server.db).await.unwrap();
+    secret(&link)
 }
 
-async fn invite(admin: &Person, email: &str) -> String {
-    invite_to("payments", admin, email).await
+fn secret(link: &NewLink) -> String {
+    link.link.rsplit('/').next().unwrap().to_owned()
 }
 
 async fn works(server: &Server, secret: &str) -> bool {
@@ -43,11 +47,11 @@ async fn remove(by: &Person, person: &Person) {
 async fn a_removed_member_cannot_come_back_with_an_earlier_link(db: PgPool) {
     let (server, admin) = start(db).await;
     let bo = server.create_account("bo").await;
-    let (first, second) = (invite(&admin, &bo.email).await, invite(&admin, &bo.email).await);
+    let (first, second) = (invite(&server, &admin, &bo.email).await, invite(&server, &admin, &bo.email).await);
     assert_eq!(accept(&bo, &second).await, 200);
     remove(&admin, &bo).await;
     assert_eq!(accept(&bo, &first).await, 404);
-    assert_eq!(accept(&bo, &invite(&admin, &bo.email).await).await, 200, "a new invitation works");
+    assert_eq!(accept(&bo, &invite(&server, &admin, &bo.email).await).await, 200, "a new invitation works");
 }
 
 #[testkit::test]
@@ -56,7 +60,7 @@ async fn joining_ends_every_spelling_of_the_address_and_no_other_invitation(db: 
     server.add_member(server.create_team("other").await, &admin, Role::Admin).await;
     let bo = server.create_account("bo").await;
     server.create_account("bo+ci").await;
-    let mut invitations = vec![(invite_to("other", &admin, &bo.email).await, "another team", true)];
+    let mut invitations = vec![(secret(&admin.invite("other", &bo.email, "admin").await), "another team", true)];
     for (email, stays) in [
         ("BO@Example.org", false),
         ("bo+quorum@example.org", false),
@@ -66,7 +70,7 @@ async fn joining_ends_every_spelling_of_the_address_and_no_other_invitation(db: 
         ("bo@other.example", true),
         ("", true),
     ] {
-        invitations.push((invite(&admin, email).await, email, stays));
+        invitations.push((invite(&server, &admin, email).await, email, stays));
     }
     server.service.ensure_member("payments", &bo.email, Role::Viewer).await.unwrap();
     for (secret, email, stays) in invitations {
@@ -78,10 +82,10 @@ async fn joining_ends_every_spelling_of_the_address_and_no_other_invitation(db: 
 async fn an_invitation_follows_a_person_who_joins_with_another_address_or_changes_it(db: PgPool) {
     let (server, admin) = start(db).await;
     let bo = server.create_account("bo").await;
-    let (first, second) = (invite(&admin, "bo@work.example").await, invite(&admin, "bo@work.example").await);
+    let (first, second) = (invite(&server, &admin, "bo@work.example").await, invite(&server, &admin, "bo@work.example").await);
     assert_eq!((accept(&bo, &second).await, works(&server, &first).await), (200, false));
 
-    let (to_work, to_old) = (invite(&admin, "bo@work.example").await, invite(&admin, &bo.email).await);
+    let (to_work, to_old) = (invite(&server, &admin, "bo@work.example").await, invite(&server, &admin, &bo.email).await);
     bo.rpc("accounts/change_email", &[("email", "bo@new.example"), ("password", PASSWORD)]).await.assert_ok();
     remove(&admin, &bo).await;
     assert_eq!([works(&server, &to_work).await, works(&server, &to_old).await], [false, false]);
@@ -97,7 +101,7 @@ async fn leaving_a_demotion_and_a_suspension_end_them_too(db: PgPool) {
     ] {
         let person = server.create_account(name).await;
         server.service.ensure_member("payments", &person.email, Role::Editor).await.unwrap();
-        let (secret, by) = (invite(&admin, &person.email).await, if name == "bo" { &person } else { &admin });
+        let (secret, by) = (invite(&server, &admin, &person.email).await, if name == "bo" { &person } else { &admin });
         by.rpc(function, &[("team", "payments"), ("account", &person.account.to_string()), field]).await.assert_ok();
         assert!(!works(&server, &secret).await, "{function}");
     }
@@ -114,7 +118,7 @@ async fn a_rule_ends_them_both_ways_and_their_delayed_mail_is_not_sent(db: PgPoo
     company.enter("ada", json!({})).await;
     for groups in [json!(["staff"]), json!([])] {
         mail.set_unavailable(true);
-        let secret = invite(olive, "ada@example.org").await;
+        let secret = invite(server, olive, "ada@example.org").await;
         server.service.tasks().wait().await;
         mail.set_unavailable(false);
         // With a verified address she would accept the invitation instead.

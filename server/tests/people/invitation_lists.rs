@@ -56,13 +56,11 @@ async fn a_suspended_person_is_not_invited(db: PgPool) {
     server.service.suspend(bo.account, true, service::Actor::default()).await.unwrap();
     let invited: Vec<Invited> = invite(&ada, "Bo@example.org, cy@example.org").await.json();
     assert!(invited[0].skipped.as_ref().unwrap().starts_with("Bo@example.org belongs to a suspended account."));
-    let alone = [("team", "payments"), ("email", "bo@example.org"), ("role", "editor")];
-    assert!(ada.rpc("teams/invite", &alone).await.error().to_string().contains("suspended"));
     assert_eq!(events(&server).await.last().unwrap(), "invited: editor in payments, for cy@example.org");
     assert_eq!(server.count_rows("invitations").await, 1);
 
     server.service.suspend(bo.account, false, service::Actor::default()).await.unwrap();
-    ada.rpc("teams/invite", &alone).await.assert_ok();
+    ada.invite("payments", "bo@example.org", "editor").await;
 }
 
 #[testkit::test]

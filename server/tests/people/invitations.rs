@@ -2,14 +2,14 @@
 
 use model::error::AppError;
 use model::role::Role;
-use model::team::{Invitation, NewLink, Team};
+use model::team::{Invitation, Team};
 use sqlx::PgPool;
 use time::Duration;
 
 use crate::common::{Browser, PASSWORD, Person, Server, ServerOptions, TestResponse};
 
 async fn invite(admin: &Person, role: &str) -> String {
-    let link: NewLink = admin.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", role)]).await.json();
+    let link = admin.invite("payments", "", role).await;
     link.link.rsplit('/').next().expect("a secret").to_owned()
 }
 
@@ -101,8 +101,7 @@ async fn an_invitation_with_an_address_is_emailed_and_names_cannot_forge_headers
     let team = server.create_team("payments").await;
     let admin = server.create_member(team, "admin", Role::Admin).await;
     sqlx::query("update accounts set name = $1").bind("Ada\r\nBcc: all@example.org").execute(&server.db).await.expect("a name");
-    let form = [("team", "payments"), ("email", "new@example.org"), ("role", "viewer")];
-    let link: NewLink = admin.rpc("teams/invite", &form).await.json();
+    let link = admin.invite("payments", "new@example.org", "viewer").await;
     assert!(link.mailed);
     let mail = server.mail.clone().expect("a sink").next().await;
     assert_eq!(mail.to, "new@example.org");
@@ -119,11 +118,11 @@ async fn a_team_has_at_most_a_hundred_unused_invitations(db: PgPool) {
     for _ in 0..100 {
         invite(&admin, "viewer").await;
     }
-    let form = [("team", "payments"), ("email", ""), ("role", "viewer")];
-    let refusal = admin.rpc("teams/invite", &form).await.error();
+    let form = [("team", "payments"), ("emails", ""), ("role", "viewer")];
+    let refusal = admin.rpc("teams/invite_people", &form).await.error();
     assert!(matches!(&refusal, AppError::Conflict { code, .. } if code == "too-many-invitations"), "{refusal:?}");
     server.advance_clock(Duration::days(7));
-    admin.rpc("teams/invite", &form).await.assert_ok();
+    admin.rpc("teams/invite_people", &form).await.assert_ok();
     let listed: Vec<Invitation> = admin.rpc("teams/invitations", &[("team", "payments")]).await.json();
     assert_eq!(listed.len(), 1);
 }

@@ -21,7 +21,7 @@ const READING: [ServerFunction; 2] =
 const ADMINISTERING: [ServerFunction; 6] = [
     ("teams/device_copies", |_| vec![("team", "payments".into()), ("allowed", "true".into())]),
     ("teams/invitations", |_| vec![("team", "payments".into())]),
-    ("teams/invite", |_| vec![("team", "payments".into()), ("email", String::new()), ("role", "viewer".into())]),
+    ("teams/invite_people", |_| vec![("team", "payments".into()), ("emails", String::new()), ("role", "viewer".into())]),
     ("teams/revoke_invitation", |other| vec![("team", "payments".into()), ("invitation", other.account.to_string())]),
     ("teams/change_role", |other| vec![("team", "payments".into()), ("account", other.account.to_string()), ("role", "viewer".into())]),
     ("teams/remove_member", |other| vec![("team", "payments".into()), ("account", other.account.to_string())]),

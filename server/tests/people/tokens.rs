@@ -1,6 +1,7 @@
 //! API bearer tokens, and the behaviour that all REST resources share.
 
-use api::teams::{GetTeam, Invite, RemoveMember};
+use api::invitations::InvitePeople;
+use api::teams::{GetTeam, RemoveMember};
 use api::tokens::ListTokens;
 use model::error::AppError;
 use model::role::Role;
@@ -95,7 +96,7 @@ async fn a_token_works_only_in_its_team_and_never_manages_people(db: PgPool) {
     assert!(matches!(server.service.call(&write, GetTeam { team: "other".into() }).await, Err(AppError::NotFound(_))));
     for caller in [&write, &caller(Scope::Read).await] {
         assert!(matches!(
-            server.service.call(caller, Invite { team: "payments".into(), email: None, role: Role::Admin }).await,
+            server.service.call(caller, InvitePeople { team: "payments".into(), emails: String::new(), role: Role::Admin }).await,
             Err(AppError::Forbidden(_))
         ));
         assert!(matches!(

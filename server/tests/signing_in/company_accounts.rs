@@ -4,7 +4,6 @@ use model::account::Me;
 use model::instance::ProviderSettings;
 use model::role::Role;
 use model::sign_in::PendingIdentity;
-use model::team::NewLink;
 use model::token::Scope;
 use serde_json::json;
 use service::Actor;
@@ -76,7 +75,7 @@ async fn without_an_address_or_a_welcome_no_account_is_made(db: PgPool) {
 #[testkit::test]
 async fn an_invitation_makes_one_account_whatever_its_domain(db: PgPool) {
     let Company { server, acme, olive, .. } = Company::start(db).await;
-    let link: NewLink = olive.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", "editor")]).await.json();
+    let link = olive.invite("payments", "", "editor").await;
     let arrive = async |name: &str| {
         let browser = server.browser();
         let request = acme.begin(&browser, &format!("next={}", link.link.strip_prefix(&server.url).unwrap())).await;

@@ -2,7 +2,6 @@
 
 use model::role::Role;
 use model::sign_in::SignInOptions;
-use model::team::NewLink;
 use model::token::Scope;
 use serde_json::json;
 use sqlx::PgPool;
@@ -93,8 +92,7 @@ async fn with_passwords_off_only_operators_can_use_or_get_one(db: PgPool) {
     let (server, olive, new) = (&company.server, &company.olive, "herons by the weir");
     let ada = server.create_account("ada").await;
     let reset = server.service.issue_reset_link(ada.account).await.unwrap();
-    let invitation: NewLink =
-        olive.rpc("teams/invite", &[("team", "payments"), ("email", "cy@example.org"), ("role", "editor")]).await.json();
+    let invitation = olive.invite("payments", "cy@example.org", "editor").await;
     let [reset, invitation] = [&reset, &invitation.link].map(|link| link.rsplit('/').next().unwrap());
     allow_passwords(&company, false).await;
 

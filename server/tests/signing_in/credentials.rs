@@ -154,7 +154,7 @@ async fn people_see_their_own_security_events_and_the_operator_sees_all(db: PgPo
     server.browser().sign_in(&bo.email, PASSWORD).await.assert_ok();
     bo.rpc("tokens/create", &[("team", "payments"), ("name", "ci"), ("scope", "read")]).await.assert_ok();
     ada.rpc("teams/change_role", &[("team", "payments"), ("account", &bo.account.to_string()), ("role", "viewer")]).await.assert_ok();
-    bo.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", "admin")]).await;
+    bo.rpc("teams/invite_people", &[("team", "payments"), ("emails", ""), ("role", "admin")]).await;
     olive.rpc("operator/reset_link", &[("account", &bo.account.to_string())]).await.assert_ok();
 
     let lines = |answer: TestResponse| -> Vec<String> {

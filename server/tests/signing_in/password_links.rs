@@ -85,7 +85,7 @@ async fn an_invitation_ends_when_its_maker_is_suspended(db: PgPool) {
     let server = Server::start(db).await;
     let (team, olive) = (server.create_team("payments").await, operator(&server, "olive").await);
     let ada = server.create_member(team, "ada", Role::Admin).await;
-    let link: NewLink = ada.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", "admin")]).await.json();
+    let link = ada.invite("payments", "", "admin").await;
     olive.rpc("teams/suspend", &[("account", &ada.account.to_string()), ("suspended", "true")]).await.assert_ok();
     let answer = server.browser().rpc("accounts/welcome", &[("invitation", link.link.rsplit('/').next().unwrap())]).await;
     assert_eq!(answer.status, 404);

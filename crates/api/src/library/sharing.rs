@@ -2,9 +2,7 @@
 
 use model::ids::{InvitationId, ProposalId};
 use model::picker::FoundPeople;
-use model::role::Role;
-use model::sharing::{Contacts, Sharing};
-use model::team::NewLink;
+use model::sharing::Sharing;
 
 use crate::rest::Route::Post;
 use crate::rest::ToSchema;
@@ -13,9 +11,6 @@ operations! {
     /// Returns who takes part in a design and who can see it.
     GetSharing { team: String, number: i32, proposal: Option<i32> } -> Sharing,
         rpc: "/rpc/sharing/get", continue_as: true;
-
-    /// Finds members and groups by name or address. Role: commenter.
-    FindContacts { team: String, number: i32, like: String } -> Contacts, rpc: "/rpc/sharing/contacts", continue_as: true;
 
     /// Puts a design on the Home of a member or a group, and returns a sentence that says so. Role: commenter, or editor in a browser to
     /// let somebody into a restricted design. Conflicts: `too-many-readers`.
@@ -36,11 +31,6 @@ operations! {
         summary: "Ask a member or a group to take a look, without sending a revision. Of a restricted design, only readers can be asked.",
         conflicts: Some("`archived`"),
     };
-
-    /// Invites an address to the team, and asks its person to take a look once they have joined. Returns `None` if the address has an
-    /// invitation already. Role: admin. Conflicts: `too-many-invitations`.
-    InviteToLook { team: String, number: i32, #[serde(default)] proposal: Option<i32>, email: String, role: Role } -> Option<NewLink>,
-        rpc: "/rpc/sharing/invite", continue_as: true;
 
     /// Asks somebody with an open invitation to take a look or to `review`, once they have joined. Role: commenter, or editor for a review
     /// or a restricted design.

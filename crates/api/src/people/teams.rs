@@ -4,10 +4,9 @@ use model::ids::{AccountId, InvitationId};
 use model::page::Page;
 use model::policy::{ApprovalScope, Policy};
 use model::role::Role;
-use model::team::{Invitation, Member, NewLink, Team};
+use model::team::{Invitation, Member, Team};
 
 use self::answers::{MemberList, MergeRules};
-use crate::input;
 use crate::rest::Route::Get;
 use crate::rest::{Answer, ToSchema};
 
@@ -63,15 +62,6 @@ operations! {
 
     /// Lists the pending invitations, newest first (at most 100). Role: admin.
     ListInvitations { team: String } -> Vec<Invitation>, rpc: "/rpc/teams/invitations";
-
-    /// Creates a single-use link that expires in seven days, and e-mails it if an address is given and e-mail is set up. Role: admin.
-    /// Conflicts: `too-many-invitations`.
-    Invite {
-        team: String,
-        #[serde(default, deserialize_with = "input::optional")]
-        email: Option<String>,
-        role: Role,
-    } -> NewLink, rpc: "/rpc/teams/invite";
 
     /// Revokes an invitation. Role: admin.
     RevokeInvitation { team: String, invitation: InvitationId } -> (), rpc: "/rpc/teams/revoke_invitation";

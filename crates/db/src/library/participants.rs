@@ -1,9 +1,9 @@
-//! Who takes part in a design, who can see it, and who could be asked to.
+//! Who takes part in a design, and who can see it.
 
 use model::account::Person;
-use model::ids::{AccountId, DesignId, ReaderId};
+use model::ids::{DesignId, ReaderId};
 use model::request::Party;
-use model::sharing::{Contact, Involvement, Participant};
+use model::sharing::{Involvement, Participant};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use uuid::Uuid;
@@ -59,34 +59,6 @@ pub async fn find_audience(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::R
         design.0,
     );
     query.fetch_one(db).await
-}
-
-/// Finds the people of a design's team, but for `caller`, whose name contains the folded `search` or whose address begins with it.
-/// A machine is found only by its whole address.
-pub async fn search(db: impl PgExecutor<'_>, design: DesignId, caller: AccountId, search: &str, limit: i64) -> sqlx::Result<Vec<Contact>> {
-    let query = sqlx::query!(
-        r#"
-        select accounts.id, accounts.name, accounts.email, readable(designs, accounts.id) as "has_access!"
-        from designs
-        join members on members.team = designs.team and members.account <> $2
-        join accounts on accounts.id = members.account and accounts.suspended_at is null
-            and (accounts.kind = 'person' or sample_team_of(accounts.id) is not null or fold(accounts.email) = $3)
-        where designs.id = $1 and (position($3 in fold(accounts.name)) > 0 or position($3 in fold(accounts.email)) = 1)
-        order by $3 in (fold(accounts.email), fold(accounts.name)) desc, position($3 in fold(accounts.name)) = 1 desc,
-            position(' ' || $3 in fold(accounts.name)) > 0 desc, lower(accounts.name), accounts.id
-        limit $4
-        "#,
-        design.0,
-        caller.0,
-        search,
-        limit,
-    );
-    let contacts = query.fetch_all(db).await?.into_iter().map(|row| Contact {
-        person: person(Some(row.id), Some(row.name)),
-        address: row.email,
-        has_access: row.has_access,
-    });
-    Ok(contacts.collect())
 }
 
 /// Lists a member, or the members of a group, each with whether they can read the design.

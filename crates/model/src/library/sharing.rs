@@ -95,23 +95,3 @@ pub struct Sharing {
     /// The path of the design, or of a later proposal.
     pub link: String,
 }
-
-/// A member or a group whom one can ask.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contact {
-    pub person: Person,
-    /// An e-mail address or a `@group`.
-    pub address: String,
-    /// Whether they can see the design already.
-    pub has_access: bool,
-}
-
-/// Whom the words in Share's field name.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contacts {
-    pub found: Vec<Contact>,
-    /// Whether only one was found, and the words are their whole name or address.
-    pub is_exact: bool,
-    /// The e-mail address that was typed, if it is no member's.
-    pub outsider: Option<String>,
-}

@@ -11,6 +11,7 @@ use api::fields::SaveFieldDraft;
 use api::groups::{AddGroupMember, CreateGroup, RemoveGroup, RemoveGroupMember, RenameGroup};
 use api::home::{Nudge, SetTurnDone};
 use api::inboxes::SetWatching;
+use api::invitations::InvitePeople;
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
 use api::points::{NewPoint, PostPoints, WithdrawComment, WithdrawThread};
 use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, DeleteChecklist, RemoveQuestion, SaveChecklist};
@@ -24,9 +25,9 @@ use api::reviews::{
 };
 use api::rules::{AddRule, RemoveRule};
 use api::shares::{CreateShare, RevokeShare};
-use api::sharing::{AskToLook, InviteToLook, MarkLooked, RemoveInvitee, RestrictToParticipants};
+use api::sharing::{AskToLook, MarkLooked, RemoveInvitee, RestrictToParticipants};
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest, SuggestReplacement};
-use api::teams::{AllowGuests, ChangeRole, Invite, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
+use api::teams::{AllowGuests, ChangeRole, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
 use api::templates::{DeleteTemplate, SaveTemplate};
 use api::threads::{
     AnswerPoint, AnswerThread, AssignThread, AttachThread, ConcludePoint, DiscardDraft, DraftReply, EditComment, PublishDraft, React,
@@ -187,7 +188,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     set_device_copies: SetDeviceCopies { team: SLUG.into(), allowed: false };
     set_time_zone: api::time_zones::SetTimeZone { team: SLUG.into(), time_zone: "Asia/Tokyo".into() };
     set_policy: SetPolicy { team: SLUG.into(), policy: Policy { approvals: 2, ..Policy::default() } };
-    invite: Invite { team: SLUG.into(), email: None, role: Role::Admin };
+    invite_people: InvitePeople { team: SLUG.into(), emails: String::new(), role: Role::Admin };
     revoke_invitation: RevokeInvitation { team: SLUG.into(), invitation: scene.id("invitations").await }, after scene.invitation();
     change_role: ChangeRole { team: SLUG.into(), account: scene.world.vi.account, role: Role::Admin };
     remove_member: RemoveMember { team: SLUG.into(), account: scene.world.vi.account };
@@ -220,9 +221,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     set_restricted: SetRestricted { team: SLUG.into(), number: 1, restricted: true };
     restrict_to_participants: RestrictToParticipants { team: SLUG.into(), number: 1 };
     ask_to_look: AskToLook { team: SLUG.into(), number: 1, proposal: None, who: "cy@example.org".into() };
-    invite_to_look: InviteToLook { team: SLUG.into(), number: 1, proposal: None, email: "sam@example.com".into(), role: Role::Viewer };
     ask_invited: api::sharing::AskInvited { team: SLUG.into(), number: 1, proposal: None, email: "sam@example.com".into(), review: true },
-        after scene.as_admin(Invite { team: SLUG.into(), email: Some("sam@example.com".into()), role: Role::Editor });
+        after scene.as_admin(InvitePeople { team: SLUG.into(), emails: "sam@example.com".into(), role: Role::Editor });
     change_invited_role: api::invitations::ChangeInvitedRole { team: SLUG.into(), invitation: scene.id("invitations").await, role: Role::Admin },
         after scene.invitation();
     remove_invitee: RemoveInvitee { team: SLUG.into(), number: 1, invitation: scene.id("invitations").await }, after scene.invitation();

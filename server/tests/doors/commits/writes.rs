@@ -49,7 +49,7 @@ pub const WRITES: [(&str, Prepare); 12] = [
     ("/rpc/proposals/merge_without_rest", |scene| Box::pin(scene.merge_without_rest())),
     ("POST /api/v1/teams/{slug}/designs/2/file", |scene| Box::pin(scene.update_from_file())),
     ("POST /api/v1/proposals/{id}/revisions", |scene| Box::pin(scene.send_with_new_heading())),
-    ("/rpc/teams/invite", |scene| Box::pin(scene.invite())),
+    ("/rpc/teams/invite_people", |scene| Box::pin(scene.invite())),
     ("/rpc/suggestions/accept_all", |scene| Box::pin(scene.accept_all())),
     ("/rpc/hand_over/erase", |scene| Box::pin(scene.erase())),
     ("/rpc/sample/remove", |scene| Box::pin(scene.remove_sample())),
@@ -169,9 +169,9 @@ impl Scene {
 
     async fn invite(&self) -> Write {
         let proposal = self.world.draft_proposal().await;
-        let body = json!({ "team": SLUG, "email": format!("{proposal}@example.org"), "role": "viewer" });
+        let body = json!({ "team": SLUG, "emails": format!("{proposal}@example.org"), "role": "viewer" });
         let rows = "exists (select from invitations join outgoing_mail on recipient = email where email = $1 || '@example.org')";
-        Write { rows, ..self.rpc(&self.world.di, "teams/invite", body, proposal).await }
+        Write { rows, ..self.rpc(&self.world.di, "teams/invite_people", body, proposal).await }
     }
 
     async fn accept_all(&self) -> Write {

@@ -70,16 +70,10 @@ fn readers() -> Vec<Row> {
 fn sharing() -> Vec<Row> {
     vec![
         function("sharing/get", Read, "shows writing", |ids| form(&[("team", &ids.slug), ("number", "1"), ("proposal", "1")])),
-        function("sharing/contacts", Discuss, "shows ada@example.org", |ids| {
-            form(&[("team", &ids.slug), ("number", "1"), ("like", "ada")])
-        }),
         function("sharing/ask", Discuss, "shows ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("who", "ada@example.org")])),
         function("sharing/people", Discuss, "shows ada@example.org", |ids| form(&[("team", &ids.slug), ("number", "1"), ("typed", "ada")])),
         function("sharing/ask_invited", Discuss, "invalid email", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("email", "nobody@example.com")])
-        }),
-        function("sharing/invite", Administer, "done", |ids| {
-            form(&[("team", &ids.slug), ("number", "1"), ("email", "sam@example.com"), ("role", "viewer")])
         }),
         function("sharing/remove_invitee", Write, "done", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("invitation", &ids.unknown)])

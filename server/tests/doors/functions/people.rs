@@ -88,9 +88,6 @@ fn teams() -> Vec<Row> {
 fn members() -> Vec<Row> {
     vec![
         function("teams/invitations", Administer, "shows viewer", team_form),
-        function("teams/invite", Administer, "invalid email", |ids| {
-            form(&[("team", &ids.slug), ("email", "no address"), ("role", "admin")])
-        }),
         function("teams/invite_people", Administer, "invalid emails", |ids| {
             form(&[("team", &ids.slug), ("emails", "no address"), ("role", "admin")])
         }),

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{empty_form, form, function};
+use super::{form, function};
 use crate::doors::ids::FixtureIds;
 use crate::doors::matrix::{Body, Row};
 use crate::doors::table::Actor::Visitor;

@@ -1,6 +1,7 @@
 //! Tests of the inbox's sentences and stored forms.
 
 use super::*;
+use crate::account::Person;
 
 #[test]
 fn every_reason_makes_a_sentence_after_a_name() {

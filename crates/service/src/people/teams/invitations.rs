@@ -1,6 +1,6 @@
 //! Creates teams and invitations.
 
-use api::teams::{CreateTeam, Invite, RevokeInvitation};
+use api::teams::{CreateTeam, RevokeInvitation};
 use async_trait::async_trait;
 use db::invitations::{NewInvitation, RevokedInvitation};
 use db::locks::TeamLock;
@@ -40,18 +40,6 @@ impl Handle<CreateTeam> for Service {
         let slug = if slug.is_empty() { identifiers::slugify(&name) } else { slug };
         self.create_team_with_admin(&slug, &name, &time_zone, caller.account, caller.into()).await?;
         Ok(slug)
-    }
-}
-
-#[async_trait]
-impl Handle<Invite> for Service {
-    async fn handle(&self, caller: &Caller, Invite { team: slug, email, role }: Invite) -> Result<NewLink> {
-        let grant = self.authorize_admin(caller, &slug).await?;
-        let email = email.as_deref().map(str::trim).map(identifiers::email).transpose()?;
-        let mut change = self.change_team(grant, TeamLock::Shared).await?;
-        let unsent = insert(&mut change, &slug, email, role).await?;
-        let link = self.send_invitation(&mut change, unsent).await?;
-        change.commit().await.map(|()| link)
     }
 }
 

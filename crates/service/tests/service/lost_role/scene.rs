@@ -1,6 +1,7 @@
 //! D-1 in review with Bo and Di, and the further states that single use cases need.
 
 use api::designs::{AddOwner, SetDesignKind};
+use api::invitations::InvitePeople;
 use api::labels::AddLabelOwner;
 use api::practices::{AddQuestion, ListQuestions};
 use api::proposals::{CloseProposal, MergeProposal, SendForReview};
@@ -9,7 +10,7 @@ use api::reviews::OverrideRequirement;
 use api::rules::AddRule;
 use api::shares::CreateShare;
 use api::suggestions::Suggest;
-use api::teams::{AllowGuests, Invite};
+use api::teams::AllowGuests;
 use api::threads::{AssignThread, ListThreads, StartThread};
 use model::gate::RequirementName;
 use model::ids::{ProposalId, ThreadId};
@@ -173,7 +174,11 @@ impl Scene {
     }
 
     pub async fn invitation(&self) {
-        self.world.service.call(&self.world.di, Invite { team: SLUG.into(), email: None, role: Role::Viewer }).await.unwrap();
+        self.world
+            .service
+            .call(&self.world.di, InvitePeople { team: SLUG.into(), emails: String::new(), role: Role::Viewer })
+            .await
+            .unwrap();
     }
 
     pub async fn provider(&self) {

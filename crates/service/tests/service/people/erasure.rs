@@ -5,11 +5,12 @@ use api::archives::{ExportFiles, ImportFile, UpdateFromFile};
 use api::designs::{AddOwner, GetDecision, GetHistory};
 use api::hand_over::{ErasePerson, PlanErasure};
 use api::home::GetHome;
+use api::invitations::InvitePeople;
 use api::operator::ReleaseAddress;
 use api::proposals::{MergeProposal, SendForReview};
 use api::standing::GetStanding;
 use api::team_life::MoveDesign;
-use api::teams::{Invite, ListInvitations, SetSuspended};
+use api::teams::{ListInvitations, SetSuspended};
 use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
 use model::decision::{Fate, ThreadOutcome};
@@ -138,7 +139,7 @@ async fn a_changed_name_in_a_decision_is_noticed_although_the_entry_lacks_it(db:
 #[testkit::test]
 async fn the_next_holder_of_the_address_is_left_alone(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
-    let invite = || world.service.call(&world.di, Invite { team: SLUG.into(), email: Some(EMAIL.into()), role: Role::Editor });
+    let invite = || world.service.call(&world.di, InvitePeople { team: SLUG.into(), emails: EMAIL.into(), role: Role::Editor });
     world.service.call(&operator, ReleaseAddress { account: quax.account }).await.unwrap();
     invite().await.unwrap();
     let released: String =

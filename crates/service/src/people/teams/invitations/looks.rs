@@ -1,46 +1,16 @@
-//! Invites somebody from a design, and asks invited people for a look or a review.
+//! Asks invited people for a look or a review.
 
-use api::sharing::{AskInvited, InviteToLook};
+use api::sharing::AskInvited;
 use async_trait::async_trait;
 use bus::Hint;
 use db::looks::NewLook;
 use model::account::Caller;
 use model::ids::{InvitationId, ProposalId};
 use model::role::{Permission, Role};
-use model::team::NewLink;
 
-use super::insert;
 use crate::access::require_session;
 use crate::input::identifiers;
 use crate::{Error, Handle, Result, Service};
-
-#[async_trait]
-impl Handle<InviteToLook> for Service {
-    async fn handle(&self, caller: &Caller, InviteToLook { team, number, proposal, email, role }: InviteToLook) -> Result<Option<NewLink>> {
-        require_session(caller)?;
-        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Administer).await?;
-        let email = identifiers::email(&email)?;
-        let (mut change, _) = self.change_design(grant, design).await?;
-        let subject = db::looks::find_subject(&mut *change.tx, design, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-        let standing = db::invitations::find_standing(&mut *change.tx, grant.team, email, change.at).await?;
-        if standing.is_member {
-            return Err(Error::invalid("email", format!("{email} is already a member.")));
-        }
-        let (invitation, unsent) = if let Some(open) = standing.invitation {
-            (InvitationId(open), None)
-        } else {
-            let unsent = insert(&mut change, &team, Some(email), role).await?;
-            (unsent.id, Some(unsent))
-        };
-        let look = NewLook { team: grant.team, proposal: ProposalId(subject.proposal), by: caller.account, at: change.at };
-        db::looks::upsert_invited(&mut change.tx, look, invitation, false).await?;
-        let link = match unsent {
-            Some(unsent) => Some(self.send_invitation(&mut change, unsent).await?),
-            None => None,
-        };
-        change.commit().await.map(|()| link)
-    }
-}
 
 #[async_trait]
 impl Handle<AskInvited> for Service {
