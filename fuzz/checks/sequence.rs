@@ -1,7 +1,7 @@
 //! Fuzz check that a sequence diagram gives a block that parses, adds one flow and changes no component of its text.
 
 use architecture::parse::parse_model;
-use architecture::sequence::{Choice, Conversion, Refusal, convert, find_diagram};
+use architecture::sequence::{Choice, Conversion, Refusal, convert, diagram_end};
 
 const START: &str = "```architecture\ndatabase orders\nservice web \"Web shop\"\nweb -> orders, stock\nweb ~> mailer\n```\n";
 
@@ -15,7 +15,7 @@ pub fn check(bytes: &[u8]) {
     // So few stay far below the limits of a model.
     for diagram in String::from_utf8_lossy(bytes).split('\0').take(3) {
         let fenced = format!("```mermaid\n{diagram}\n```");
-        let end = find_diagram(&fenced, diagram).map(|place| place.end);
+        let end = diagram_end(&fenced, diagram);
         assert!(end == Some(fenced.len()) || diagram.contains("```"), "{diagram}");
         let as_drawn = Choice { flow: "Buy", separate: None };
         let chosen = convert(diagram, as_drawn, &text).and_then(|Conversion { candidates, .. }| {

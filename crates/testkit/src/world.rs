@@ -7,6 +7,7 @@ use api::home::{GetHome, SetTurnDone};
 use api::proposals::SendForReview;
 use api::reviews::{GetGate, GetReviewBoard, SubmitReview};
 use api::suggestions::Suggest;
+use api::teams::ChangePolicy;
 use api::threads::StartThread;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -17,6 +18,7 @@ use model::error::{AppError, Result};
 use model::gate::RequirementName;
 use model::home::HomeRow;
 use model::ids::{AccountId, GroupId, ProposalId, ReviewId, TeamId, ThreadId};
+use model::policy::Policy;
 use model::review::Verdict;
 use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
 use model::thread::{Kind, NewThread, ThreadTarget};
@@ -245,6 +247,22 @@ pub async fn create_member(db: &PgPool, team: TeamId, name: &str, role: &str) ->
     let insert = sqlx::query("insert into members (team, account, role, joined_at) values ($1, $2, $3, now())");
     insert.bind(team.0).bind(account.0).bind(role).execute(db).await.unwrap();
     Caller { account, name: name.into(), email, operator: false, token: None, address: None, played_by: None }
+}
+
+/// Returns the request that gives a team all the rules of a policy.
+pub fn set_policy(team: &str, policy: Policy) -> ChangePolicy {
+    ChangePolicy {
+        team: team.into(),
+        approvals: Some(policy.approvals),
+        cover: Some(policy.cover),
+        changes_block: Some(policy.changes_block),
+        threads_block: Some(policy.threads_block),
+        owners: Some(policy.owners),
+        architecture: Some(policy.architecture),
+        comment_days: policy.comment_days,
+        browser_approvals: policy.browser_approvals,
+        machine_approvals: Some(policy.machine_approvals),
+    }
 }
 
 /// Returns the code of a conflict error.

@@ -146,14 +146,3 @@ async fn an_admin_can_become_a_reader_but_not_unnoticed(db: PgPool) {
     assert_eq!(classify(&admin.rpc("designs/get", &design("2")).await), "hidden");
     assert!(fixture.person(READER).rpc("home/get", &[("all_teams", "false")]).await.text.contains("added themselves as a reader"));
 }
-
-#[testkit::test]
-async fn the_chart_counts_a_restricted_decision_only_for_its_readers(db: PgPool) {
-    let fixture = Fixture::new(db).await;
-    add_neighbours(&fixture).await;
-    restrict(&fixture).await;
-    for (who, count) in [(READER, 3), (Actor::Admin, 2), (Actor::Outsider, 0)] {
-        let chart: model::decision_log::DecisionChart = fixture.person(who).rpc("decision_log/chart", &[]).await.json();
-        assert_eq!(chart.weeks.iter().map(model::decision_log::Week::total).sum::<u32>(), count, "{who:?}");
-    }
-}

@@ -4,7 +4,7 @@ use api::proposals::SendForReview;
 use model::ids::ProposalId;
 use model::mailing::Delivery;
 use model::role::Role;
-use model::share::Shares;
+use model::sharing::Sharing;
 use model::sign_in::AccountSecurity;
 use model::team::NewLink;
 use reqwest::Method;
@@ -67,7 +67,8 @@ async fn a_refused_guest_link_is_shown_to_the_team_and_a_refused_code_to_the_gue
     let who = [("share[name]", "Rita"), ("share[email]", "rita@bank.example"), ("share[days]", "14")];
     let link: NewLink = office.ada.rpc("shares/create", &[what, who].concat()).await.json();
     office.settle().await;
-    let shares: Shares = office.ada.rpc("shares/list", &[("proposal", &proposal)]).await.json();
+    let sharing: Sharing = office.ada.rpc("sharing/get", &[("team", "payments"), ("number", "1")]).await.json();
+    let shares = sharing.guests.unwrap();
     assert!(shares.links[0].summary.contains(REFUSED), "{shares:?}");
 
     let (guest, path) = (office.server.browser(), link.link.strip_prefix(&office.server.url).unwrap());

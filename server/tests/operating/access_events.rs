@@ -13,7 +13,7 @@ use crate::signing_in::provider::Company;
 
 /// Returns each event's words and subject, oldest first.
 async fn events(operator: &Person) -> Vec<String> {
-    let page: Page<SecurityEvent> = operator.rpc("operator/events", &[]).await.json();
+    let page: Page<SecurityEvent> = operator.rpc("operator/find_events", &[]).await.json();
     page.items.into_iter().rev().map(|event| format!("{} ({})", event.text, event.subject.unwrap_or_default())).collect()
 }
 

@@ -16,7 +16,7 @@ use crate::signing_in::provider::{CLIENT_SECRET, Company, token_status};
 
 /// Returns each event's action, actor and subject, oldest first.
 async fn events(operator: &Person) -> Vec<String> {
-    let page: Page<SecurityEvent> = operator.rpc("operator/events", &[]).await.json();
+    let page: Page<SecurityEvent> = operator.rpc("operator/find_events", &[]).await.json();
     let line = |event: SecurityEvent| [Some(event.action), event.actor, event.subject].map(|part| part.unwrap_or("-".into())).join(" ");
     page.items.into_iter().rev().map(line).collect()
 }
@@ -81,7 +81,7 @@ async fn every_act_is_refused_to_a_team_admin_and_recorded_for_the_operator(db: 
         ("operator/teams", vec![], None),
         ("operator/sign_in", vec![], None),
         ("operator/shares", vec![], None),
-        ("operator/events", vec![], None),
+        ("operator/find_events", vec![], None),
         ("operator/status", vec![], None),
         ("operator/test_provider", vec![("slug", "acme")], None),
         ("operator/test_mail", vec![], Some("test_mail_sent olive olive")),

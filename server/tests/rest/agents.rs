@@ -1,6 +1,5 @@
 //! People stay in charge: what an `agent` token can do in its own proposal, and how everything by token says so.
 
-use api::teams::SetPolicy;
 use api::threads::DiffPoints;
 use model::policy::Policy;
 use model::revision::ComparisonSide;
@@ -10,6 +9,7 @@ use model::token::Scope;
 use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::world::set_policy;
 
 use crate::common::yjs::Client;
 use crate::common::{TestResponse, mcp};
@@ -133,7 +133,7 @@ async fn a_team_can_require_approvals_from_a_browser(db: PgPool) {
     world.review(&id, revision, "approve").await.assert_ok();
     let admin = world.server.create_member(world.team, "root", Role::Admin).await;
     let policy = Policy { browser_approvals: Some(true), ..Policy::default() };
-    world.server.service.call(&admin.caller(), SetPolicy { team: "payments".into(), policy }).await.unwrap();
+    world.server.service.call(&admin.caller(), set_policy("payments", policy)).await.unwrap();
     assert_eq!(world.merge(&id, revision).await.problem_code(), "gate-not-met", "an earlier approval by token no longer counts");
     assert_eq!(world.review(&id, revision, "approve").await.problem_code(), "needs-browser");
     let approval = [("proposal", id.as_str()), ("revision", "1"), ("verdict", "approve"), ("summary", "")];

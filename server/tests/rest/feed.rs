@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use api::teams::SetPolicy;
 use futures::future::join_all;
 use model::policy::Policy;
 use model::role::Role;
 use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::world::set_policy;
 
 use crate::rest::fixture::World;
 
@@ -61,7 +61,7 @@ async fn a_gate_is_announced_whatever_changes_it(db: PgPool) {
     world.bo.person.rpc("threads/change_kind", &[("thread", &thread), ("kind", "nit")]).await.assert_ok();
     assert_eq!(announced().await, [true]);
     let (admin, policy) = (world.server.create_member(world.team, "root", Role::Admin).await, Policy { approvals: 2, ..Policy::default() });
-    world.server.service.call(&admin.caller(), SetPolicy { team: "payments".into(), policy }).await.unwrap();
+    world.server.service.call(&admin.caller(), set_policy("payments", policy)).await.unwrap();
     assert_eq!(announced().await, [false]);
 }
 

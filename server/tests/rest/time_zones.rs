@@ -18,8 +18,8 @@ async fn an_admin_sets_the_zone_in_which_the_gate_says_until_when(db: PgPool) {
     assert_eq!(admin.post(PATH, json!({ "time_zone": "Tokyo" })).await.status, 422);
     assert_eq!(world.reader.get(PATH).await.json::<Value>(), json!({ "time_zone": "Asia/Tokyo" }));
 
-    let rules = [("team", "payments"), ("policy[approvals]", "1"), ("policy[cover]", "whole"), ("policy[comment_days]", "3")];
-    admin.person.rpc("teams/policy", &rules).await.assert_ok();
+    let rules = [("team", "payments"), ("approvals", "1"), ("cover", "whole"), ("comment_days", "3")];
+    admin.person.rpc("teams/change_policy", &rules).await.assert_ok();
     let (_, proposal) = world.create_design("# Ledger\n\nIt adds up.\n").await;
     let revision = world.send(&proposal).await;
     world.review(&proposal, revision, "approve").await.assert_ok();

@@ -170,5 +170,5 @@ async fn people_see_their_own_security_events_and_the_operator_sees_all(db: PgPo
     ];
     assert_eq!(lines(bo.rpc("accounts/events", &[]).await), own);
     assert_eq!(lines(ada.rpc("accounts/events", &[]).await), own[3..4]);
-    assert_eq!(lines(olive.rpc("operator/events", &[]).await), [&["sign_in_refused - - 127.0.0.1"], &own[..]].concat());
+    assert_eq!(lines(olive.rpc("operator/find_events", &[]).await), [&["sign_in_refused - - 127.0.0.1"], &own[..]].concat());
 }

@@ -128,10 +128,6 @@ operations! {
         conflicts: Some("`undecided`: accept or reject the suggestion; `not-open`; `archived`"),
     };
 
-    /// Marks a thread as answered or unanswered. Only for someone whose turn it is, or who answered it. Role: commenter.
-    /// Conflicts: `resolved`.
-    AnswerThread { thread: ThreadId, answered: bool } -> (), rpc: "/rpc/threads/answer", continue_as: true;
-
     /// Assigns a thread to a member, or back to the authors. Role: editor. Conflicts: `resolved`.
     AssignThread { thread: ThreadId, to: Option<AccountId> } -> (), rpc: "/rpc/threads/assign", continue_as: true;
 

@@ -42,11 +42,6 @@ operations! {
     /// Lists the boxes, arrows and messages of a fenced Mermaid block that the editor shows, as JSON. Changes nothing.
     ListDiagramParts { proposal: ProposalId, block: String } -> DiagramParts, rpc: "/rpc/architectures/diagram_parts", typescript: true, continue_as: true;
 
-    /// Adds a block with a sequence diagram's flow after that diagram, as `AnalyseSequence` gives it without a choice. Role: commenter.
-    /// Conflicts: `diagram-gone`, `flow-exists`, `not-open`, `too-many-threads`.
-    AddSequenceFlow { proposal: ProposalId, diagram: String } -> ArchitectureEdit,
-        rpc: "/rpc/architectures/add_sequence", continue_as: true;
-
     /// Analyses a proposal's live text.
     #[derive(ToSchema)]
     GetFindings {

@@ -1,7 +1,7 @@
 //! Designs: listing, searching, creating and changing them.
 
 use model::decision::{Decision, DecisionSummary, FollowUp};
-use model::design::{Backlink, DesignCard, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
+use model::design::{Backlink, DesignCard, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds};
 use model::ids::{OwnerId, ProposalId};
 use model::lifecycle::Clearance;
 use model::listing::{ListQuery, Listing};
@@ -29,9 +29,6 @@ operations! {
 
     /// Returns the rows of a team's page: 50 designs, or 20 results if the query has words.
     BrowseDesigns { team: String, query: ListQuery } -> Listing, rpc: "/rpc/designs/browse", continue_as: true;
-
-    /// Lists the built-in templates.
-    ListTemplates {} -> Vec<Template>, rpc: "/rpc/designs/templates", continue_as: true;
 
     /// Creates a design and its first proposal from a template. Role: editor.
     CreateDesign {

@@ -72,9 +72,6 @@ operations! {
     /// Revokes any guest link.
     RevokeLiveShare { share: ShareId } -> (), rpc: "/rpc/operator/revoke_share";
 
-    /// Lists all security events, newest first.
-    ListAllEvents { after: Option<String> } -> Page<SecurityEvent>, rpc: "/rpc/operator/events";
-
     /// Lists the security events that match a filter, newest first.
     FindEvents { #[serde(default)] filter: EventFilter, after: Option<String> } -> Page<SecurityEvent>, rpc: "/rpc/operator/find_events";
 

@@ -2,7 +2,7 @@
 
 use model::ids::{AccountId, InvitationId};
 use model::page::Page;
-use model::policy::{ApprovalScope, Policy};
+use model::policy::ApprovalScope;
 use model::role::Role;
 use model::team::{Invitation, Member, Team};
 
@@ -30,10 +30,8 @@ operations! {
     /// Allows or forbids offline copies of the team's texts. A device deletes forbidden copies when it next opens a page. Role: admin.
     SetDeviceCopies { team: String, allowed: bool } -> (), rpc: "/rpc/teams/device_copies";
 
-    /// Sets the team's merge policy. Earlier merges are not affected. Role: admin.
-    SetPolicy { team: String, policy: Policy } -> (), rpc: "/rpc/teams/policy";
-
-    /// Changes the given rules of the team's merge policy, and leaves the others as they are. Role: admin.
+    /// Changes the given rules of the team's merge policy, and leaves the others as they are. Earlier merges are not affected.
+    /// Role: admin.
     ChangePolicy {
         team: String,
         approvals: Option<u8>,

@@ -1,6 +1,6 @@
 //! The decisions across the caller's teams.
 
-use model::decision_log::{DecisionChart, DecisionFilter, DecisionList, LogEntry};
+use model::decision_log::{DecisionFilter, DecisionList, LogEntry};
 use model::page::Page;
 
 use crate::designs::record::DecisionLog;
@@ -30,7 +30,4 @@ operations! {
         status: Option<DecisionFilter>,
         after: Option<String>,
     } -> DecisionList, rpc: "/rpc/decision_log/rows", continue_as: true;
-
-    /// Counts and draws the decisions of each of the last twelve weeks, without imported ones.
-    GetDecisionChart {} -> DecisionChart, rpc: "/rpc/decision_log/chart", continue_as: true;
 }

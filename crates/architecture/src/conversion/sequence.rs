@@ -41,29 +41,15 @@ pub enum Refusal {
     DoesNotFit,
 }
 
-/// Where a diagram is in a text.
-pub struct DiagramPlace<'a> {
-    /// The byte offset of the end of its closing fence's line.
-    pub end: usize,
-    indent: &'a str,
-}
-
-/// Finds the first closed Mermaid block with this source. Indentation is ignored, because a list adds its own.
-pub fn find_diagram<'a>(markdown: &'a str, diagram: &str) -> Option<DiagramPlace<'a>> {
+/// Returns the byte offset of the end of the first closed Mermaid block with this source. Indentation is ignored, because a list adds its own.
+pub fn diagram_end(markdown: &str, diagram: &str) -> Option<usize> {
     let wanted: Vec<&str> = diagram.trim().lines().map(str::trim).collect();
     let is_same = |text: &str| text.trim().lines().map(str::trim).eq(wanted.iter().copied());
     let blocks = blocks_in_language(markdown, |language| language.eq_ignore_ascii_case("mermaid"));
     let block = blocks.into_iter().find(|block| is_same(block.text))?;
     let start = block.start.from + block.text.len();
     let fence = markdown[start..].lines().next()?;
-    Some(DiagramPlace { end: start + fence.len(), indent: &fence[..fence.len() - fence.trim_start().len()] })
-}
-
-impl DiagramPlace<'_> {
-    /// Returns the text to insert at `end`, so that a block follows the diagram.
-    pub fn insertion(&self, block: &str) -> String {
-        block.lines().fold("\n".to_owned(), |text, line| text + "\n" + self.indent + line)
-    }
+    Some(start + fence.len())
 }
 
 /// Converts a diagram for the text `markdown`. No name and no word on an arrow decides what a participant is.

@@ -265,13 +265,3 @@ pub struct NewDesignIds {
     pub proposal: crate::ids::ProposalId,
     pub proposal_number: i32,
 }
-
-/// A template for new designs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Template {
-    /// The value used in URLs and forms.
-    pub key: String,
-    pub name: String,
-    /// One sentence on what it is for.
-    pub about: String,
-}

@@ -1,7 +1,6 @@
 //! A busy proposal: five revisions, fifty reviewers and five hundred blocking threads, approved section by section.
 
 use api::proposals::SendForReview;
-use api::teams::SetPolicy;
 use model::account::Caller;
 use model::ids::{AccountId, ProposalId, TeamId};
 use model::policy::{ApprovalScope, Policy};
@@ -9,6 +8,7 @@ use platform::clock::fresh_id;
 use rooms::{ServerEdit, TextChange};
 use service::{DesignImport, Service};
 use sqlx::PgPool;
+use testkit::world::set_policy;
 use uuid::Uuid;
 
 const SLUG: &str = "crowded";
@@ -45,7 +45,7 @@ pub async fn create(db: &PgPool, service: &Service) -> (Caller, ProposalId) {
         played_by: None,
     };
     let policy = Policy { approvals: 10, cover: ApprovalScope::BySection, ..Policy::default() };
-    service.call(&author, SetPolicy { team: SLUG.into(), policy }).await.expect("a policy");
+    service.call(&author, set_policy(SLUG, policy)).await.expect("a policy");
     let import = DesignImport { title: "Crowded".into(), markdown: text(0).into_bytes(), restricted: false };
     let proposal = service.import_design(&author, SLUG, import).await.expect("a design").proposal;
     for revision in 0..REVISIONS {

@@ -1,11 +1,9 @@
 //! The templates for a new design: the team's own, those of its imported archives, and the built-in ones.
 
-use api::designs::ListTemplates;
 use api::templates::{GetTemplate, ListTeamTemplates};
 use async_trait::async_trait;
 use db::templates::TemplateRow;
 use model::account::Caller;
-use model::design::Template;
 use model::ids::TeamId;
 use model::role::Permission;
 use model::source;
@@ -22,14 +20,6 @@ mod preview;
 mod title;
 
 pub(crate) use title::with_title;
-
-#[async_trait]
-impl Handle<ListTemplates> for Service {
-    async fn handle(&self, _caller: &Caller, _: ListTemplates) -> Result<Vec<Template>> {
-        let describe = |one: &BuiltInTemplate| Template { key: one.key.into(), name: one.name.into(), about: one.description.into() };
-        Ok(sample::templates::all().iter().map(describe).collect())
-    }
-}
 
 #[async_trait]
 impl Handle<ListTeamTemplates> for Service {

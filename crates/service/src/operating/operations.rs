@@ -1,8 +1,8 @@
 //! The operator's pages. The operator reads no team through them, and each act is a security event.
 
 use api::operator::{
-    AddTeamAdmin, AllowPasswords, CreateResetLink, GetSignInStatus, ListAccounts, ListAllEvents, ListAllTeams, ListLiveShares,
-    RemoveProvider, RevokeAccountTokens, RevokeLiveShare, SaveProvider, SetOperator, SignAccountOut, TestProvider,
+    AddTeamAdmin, AllowPasswords, CreateResetLink, GetSignInStatus, ListAccounts, ListAllTeams, ListLiveShares, RemoveProvider,
+    RevokeAccountTokens, RevokeLiveShare, SaveProvider, SetOperator, SignAccountOut, TestProvider,
 };
 use async_trait::async_trait;
 use db::shares::ShareFilter;
@@ -10,7 +10,6 @@ use model::account::Caller;
 use model::instance::{AccountSummary, Incident, InstanceStatus, LiveShare, SignInStatus, TeamSummary};
 use model::page::Page;
 use model::role::Role;
-use model::sign_in::SecurityEvent;
 use model::team::NewLink;
 use render::search::fold::fold;
 
@@ -178,14 +177,6 @@ impl Handle<RevokeLiveShare> for Service {
         let share = db::shares::find(&mut *change.tx, share, change.at).await?.ok_or_else(|| Error::missing("There is no such link."))?;
         shares::revoke(&mut change, &share, caller.account).await?;
         change.commit().await
-    }
-}
-
-#[async_trait]
-impl Handle<ListAllEvents> for Service {
-    async fn handle(&self, caller: &Caller, ListAllEvents { after }: ListAllEvents) -> Result<Page<SecurityEvent>> {
-        require_operator(caller)?;
-        self.list_events(None, after).await
     }
 }
 

@@ -48,7 +48,7 @@ impl Handle<GetAccountSecurity> for Service {
 impl Handle<ListOwnEvents> for Service {
     async fn handle(&self, caller: &Caller, ListOwnEvents { after }: ListOwnEvents) -> Result<Page<SecurityEvent>> {
         require_session(caller)?;
-        self.list_events(Some(caller.account), after).await
+        self.list_events(caller.account, after).await
     }
 }
 

@@ -1,6 +1,6 @@
 //! The log of decisions across a person's teams, and its chart.
 
-use api::decision_log::{GetDecisionChart, GetDecisionLog};
+use api::decision_log::GetDecisionLog;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::decision_log::{DecisionChart, LogEntry};
@@ -35,14 +35,6 @@ impl Handle<GetDecisionLog> for Service {
             entry.summary = truncate_quote(&render::strip_markup(&entry.summary), MAX_SUMMARY_CHARS);
         }
         Ok(Page { items, next })
-    }
-}
-
-#[async_trait]
-impl Handle<GetDecisionChart> for Service {
-    async fn handle(&self, caller: &Caller, _: GetDecisionChart) -> Result<DecisionChart> {
-        let teams = db::decision_log::list_teams(&self.db, caller.account, caller.token.map(|token| token.team)).await?;
-        self.chart_decisions(caller.account, &teams).await
     }
 }
 

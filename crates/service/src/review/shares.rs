@@ -1,6 +1,6 @@
 //! Guest links, as the team sees them. `guests` is the other side.
 
-use api::shares::{CreateShare, ListShares, RevokeShare};
+use api::shares::{CreateShare, RevokeShare};
 use async_trait::async_trait;
 use bus::Hint;
 use db::accounts::{AccountKind, NewAccount};
@@ -29,13 +29,6 @@ use crate::{Error, Handle, Result, Service};
 
 const MAX_DAYS: u16 = 90;
 const MAX_PER_PROPOSAL: usize = 200;
-
-#[async_trait]
-impl Handle<ListShares> for Service {
-    async fn handle(&self, caller: &Caller, ListShares { proposal }: ListShares) -> Result<Option<Shares>> {
-        self.load_shares(self.authorize_proposal(caller, proposal, Permission::Read).await?, proposal).await
-    }
-}
 
 #[async_trait]
 impl Handle<CreateShare> for Service {

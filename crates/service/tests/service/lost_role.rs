@@ -1,6 +1,5 @@
 //! A caller who loses their role while a request waits for its lock is refused, by every use case that writes in a team.
 
-use api::architectures::AddSequenceFlow;
 use api::archives::RemoveAttachment;
 use api::conflicts::ResolveConflict;
 use api::designs::{
@@ -27,11 +26,11 @@ use api::rules::{AddRule, RemoveRule};
 use api::shares::{CreateShare, RevokeShare};
 use api::sharing::{AskToLook, MarkLooked, RemoveInvitee, RestrictToParticipants};
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest, SuggestReplacement};
-use api::teams::{AllowGuests, ChangeRole, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
+use api::teams::{AllowGuests, ChangeRole, RemoveMember, RevokeInvitation, SetDeviceCopies, SetTeamOpen};
 use api::templates::{DeleteTemplate, SaveTemplate};
 use api::threads::{
-    AnswerPoint, AnswerThread, AssignThread, AttachThread, ConcludePoint, DiscardDraft, DraftReply, EditComment, PublishDraft, React,
-    Reply, ResolveThread, SetThreadKind, StartThread,
+    AnswerPoint, AssignThread, AttachThread, ConcludePoint, DiscardDraft, DraftReply, EditComment, PublishDraft, React, Reply,
+    ResolveThread, SetThreadKind, StartThread,
 };
 use api::timelines::RestoreText;
 use api::tokens::CreateToken;
@@ -54,7 +53,7 @@ use testkit::world::SLUG;
 use self::race::{Loss, race};
 use self::scene::Scene;
 pub use self::scene::picture;
-use crate::library::architecture_clicks::{DIAGRAM, acceptance, answer, shop};
+use crate::library::architecture_clicks::{acceptance, answer, shop};
 use crate::library::corrections::{attachment, correction, import};
 
 mod membership;
@@ -163,7 +162,6 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     react: React { comment: scene.id("comments").await, reaction: Reaction::ThumbsUp, on: true }, after scene.own_thread();
     set_thread_kind: SetThreadKind { thread: scene.id("threads").await, kind: Blocking }, after scene.own_thread();
     resolve_thread: ResolveThread { thread: scene.id("threads").await, resolved: true }, after scene.own_thread();
-    answer_thread: AnswerThread { thread: scene.id("threads").await, answered: true }, after scene.assigned_thread();
     assign_thread: AssignThread { thread: scene.id("threads").await, to: Some(scene.world.cy.account) }, after scene.own_thread();
     discard_draft: DiscardDraft { thread: scene.id("drafts").await }, after scene.own_draft();
     publish_draft: PublishDraft { thread: scene.id("drafts").await }, after scene.own_draft();
@@ -180,14 +178,11 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     answer_finding: answer(&scene.world, scene.proposal).await, after scene.world.write(&scene.world.ada, scene.proposal, &shop());
     accept_finding: acceptance(&scene.world, scene.proposal, "It is small.").await,
         after scene.world.write(&scene.world.ada, scene.proposal, &shop());
-    add_sequence_flow: AddSequenceFlow { proposal: scene.proposal, diagram: DIAGRAM.into() },
-        after scene.world.write(&scene.world.ada, scene.proposal, &shop());
-    add_sequence_flow_as_an_author: AddSequenceFlow { proposal: scene.proposal, diagram: DIAGRAM.into() },
+    answer_finding_as_an_author: answer(&scene.world, scene.proposal).await,
         after scene.world.write(&scene.world.di, scene.proposal, &shop());
 
     set_device_copies: SetDeviceCopies { team: SLUG.into(), allowed: false };
     set_time_zone: api::time_zones::SetTimeZone { team: SLUG.into(), time_zone: "Asia/Tokyo".into() };
-    set_policy: SetPolicy { team: SLUG.into(), policy: Policy { approvals: 2, ..Policy::default() } };
     invite_people: InvitePeople { team: SLUG.into(), emails: String::new(), role: Role::Admin };
     revoke_invitation: RevokeInvitation { team: SLUG.into(), invitation: scene.id("invitations").await }, after scene.invitation();
     change_role: ChangeRole { team: SLUG.into(), account: scene.world.vi.account, role: Role::Admin };

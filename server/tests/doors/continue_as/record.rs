@@ -22,8 +22,8 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
     let scene = Scene::new(db).await;
     let (server, nora, jonas, proposal) = (&scene.server, &scene.nora, scene.jonas, scene.proposal);
     // Continue as happens in a browser, so this rule must not take it for a token.
-    let policy = [("team", "sample"), ("policy[approvals]", "1"), ("policy[cover]", "whole"), ("policy[browser_approvals]", "true")];
-    nora.rpc("teams/policy", &policy).await.assert_ok();
+    let policy = [("team", "sample"), ("approvals", "1"), ("cover", "whole"), ("browser_approvals", "true")];
+    nora.rpc("teams/change_policy", &policy).await.assert_ok();
     nora.rpc("sample/continue_as", &[("account", &jonas.to_string())]).await.assert_ok();
     let (reviewers, note) = (vec![jonas.into()], String::new());
     let send = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: Vec::new(), answers: None };

@@ -87,7 +87,7 @@ fn sharing() -> Vec<Row> {
 fn shares() -> Vec<Row> {
     vec![
         function("teams/guests", Administer, "done", |ids| form(&[("team", &ids.slug), ("allowed", "true")])),
-        function("shares/list", Read, "shows Anyone with the link", |ids| form(&[("proposal", &ids.merged)])),
+        function("sharing/get", Read, "shows Anyone with the link", |ids| form(&[("team", &ids.slug), ("number", "2")])),
         function("shares/create", Write, "shows /shared/", |ids| {
             form(&[("share[proposal]", &ids.proposal), ("share[revision]", "1"), ("share[kind]", "read"), ("share[days]", "1")])
         }),

@@ -53,7 +53,6 @@ fn instance() -> Vec<Row> {
     vec![
         function("operator/shares", Operate, "shows payments", empty_form),
         function("operator/revoke_share", Operate, "missing", |ids| form(&[("share", &ids.unknown)])),
-        function("operator/events", Operate, "shows D-2 of payments", empty_form),
         function("operator/find_events", Operate, "shows D-2 of payments", |_| form(&[("filter[text]", "d-2")])),
         function("operator/event_actions", Operate, "shows sign_in_refused", empty_form),
         function("operator/status", Operate, "shows In the database", empty_form),

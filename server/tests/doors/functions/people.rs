@@ -71,16 +71,12 @@ fn teams() -> Vec<Row> {
         function("teams/suspend", Operate, "done", |ids| form(&[("account", &ids.leaver), ("suspended", "false")])),
         function("teams/get", Read, "shows Team payments", team_form),
         function("teams/members", Read, "shows ada@example.org", team_form),
-        function("teams/policy", Administer, "invalid approvals", |ids| {
-            form(&[("team", &ids.slug), ("policy[approvals]", "0"), ("policy[cover]", "whole")])
-        }),
         function("teams/change_policy", Administer, "invalid approvals", |ids| form(&[("team", &ids.slug), ("approvals", "0")])),
         function("time_zones/list", Account, "shows Tokyo", empty_form),
         function("time_zones/get", Read, "shows UTC", team_form),
         function("time_zones/set", Administer, "invalid time_zone", |ids| form(&[("team", &ids.slug), ("time_zone", "")])),
         function("decision_log/list", Account, "shows items", empty_form),
         function("decision_log/rows", Read, "shows total", team_form),
-        function("decision_log/chart", Account, "shows weeks", empty_form),
         function("teams/device_copies", Administer, "done", |ids| form(&[("team", &ids.slug), ("allowed", "true")])),
     ]
 }

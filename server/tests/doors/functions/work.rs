@@ -50,8 +50,6 @@ fn designs_read() -> Vec<Row> {
         // It skips the teams that the caller cannot read.
         function("search/teams", Account, "done", |ids| Body::Json(json!({ "teams": [ids.slug], "query": "ledger" }))),
         function("search/related", Read, "done", proposal),
-        // The same for everyone, with no private data.
-        function("designs/templates", Account, "done", empty_form),
         function("designs/cards", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "numbers": [1] }))),
         function("designs/find", Read, "shows Kestrel ledger", |ids| form(&[("team", &ids.slug), ("like", "kestrel")])),
         function("designs/backlinks", Read, "done", ledger),
@@ -225,7 +223,6 @@ fn threads() -> Vec<Row> {
         function("threads/resolve", Discuss, "done", |ids| form(&[("thread", &ids.thread), ("resolved", "false")])),
         function("threads/edit_comment", BeAuthor, "done", |ids| form(&[("comment", &ids.comment), ("body", "Not mine.")])),
         function("threads/edit_comment", Discuss, "done", |ids| form(&[("comment", &ids.own_comment), ("body", "Mine.")])),
-        function("threads/answer", Discuss, "done", |ids| form(&[("thread", &ids.thread), ("answered", "false")])),
         function("threads/assign", Write, "done", |ids| Body::Json(json!({ "thread": ids.thread, "to": null }))),
         function("threads/discard_draft", Discuss, "done", |ids| form(&[("thread", &ids.own_drafts[0])])),
         function("threads/publish_draft", Discuss, "done", |ids| form(&[("thread", &ids.own_drafts[1])])),
@@ -253,9 +250,6 @@ fn architecture_clicks() -> Vec<Row> {
             form(&[("proposal", &ids.proposal), ("text", "live"), ("diagram", DIAGRAM)])
         }),
         function("architectures/diagram_parts", Read, "shows parts", |ids| form(&[("proposal", &ids.proposal), ("block", DIAGRAM)])),
-        function("architectures/add_sequence", Discuss, "conflict diagram-gone", |ids| {
-            form(&[("proposal", &ids.proposal), ("diagram", DIAGRAM)])
-        }),
     ]
 }
 

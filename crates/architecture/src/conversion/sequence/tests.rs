@@ -122,12 +122,12 @@ fn the_main_story_is_found_among_as_many_participants_as_a_diagram_holds() {
 }
 
 #[test]
-fn the_block_follows_its_diagram_also_in_a_list() {
+fn a_diagram_is_found_also_in_a_list() {
     let text = "- One\n\n  ```mermaid\n  sequenceDiagram\n    a->>b: x\n  ```\n- Two";
-    let place = find_diagram(text, "sequenceDiagram\n  a->>b: x\n").unwrap();
-    assert_eq!((&text[place.end..], place.insertion("```a\nb\n```").as_str()), ("\n- Two", "\n\n  ```a\n  b\n  ```"));
-    assert!(find_diagram(text, "sequenceDiagram").is_none());
-    assert!(find_diagram("```mermaid\nsequenceDiagram\n", "sequenceDiagram").is_none(), "nothing can follow an unclosed block");
+    let end = diagram_end(text, "sequenceDiagram\n  a->>b: x\n").unwrap();
+    assert_eq!(&text[end..], "\n- Two");
+    assert!(diagram_end(text, "sequenceDiagram").is_none());
+    assert!(diagram_end("```mermaid\nsequenceDiagram\n", "sequenceDiagram").is_none(), "nothing can follow an unclosed block");
 }
 
 fn diagram() -> impl Strategy<Value = String> {

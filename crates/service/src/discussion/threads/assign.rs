@@ -1,6 +1,6 @@
-//! Assigns threads and marks them as answered or unanswered. Each of these passes the turn to other people.
+//! Assigns threads, which passes the turn to other people.
 
-use api::threads::{AnswerThread, AssignThread};
+use api::threads::AssignThread;
 use async_trait::async_trait;
 use db::inbox::{DoneFilter, Notification};
 use db::threads::ThreadRow;
@@ -13,37 +13,6 @@ use super::resolve::end_follow_up;
 use crate::change::Change;
 use crate::review::reviews::authors;
 use crate::{Error, Handle, Result, Service};
-
-#[async_trait]
-impl Handle<AnswerThread> for Service {
-    async fn handle(&self, caller: &Caller, AnswerThread { thread, answered }: AnswerThread) -> Result<()> {
-        let (grant, _) = self.authorize_thread(caller, thread, Permission::Judge).await?;
-        let (mut change, context, row) = self.change_thread(grant, thread).await?;
-        require_unresolved(&row)?;
-        if row.answered.is_some() == answered {
-            return Ok(());
-        }
-        let authors = authors(&mut *change.tx, &context, i64::MAX).await?;
-        let answered_by = row.answered.as_ref().and_then(|person| person.id);
-        if !row.turn_state().whose_turn(&authors).contains(&caller.account) && answered_by != Some(caller.account) {
-            return Err(Error::forbidden("You can only do this when it is your turn to answer. Reply instead."));
-        }
-        if answered {
-            db::threads::mark_answered(&mut change.tx, thread, caller.account, change.at).await?;
-        } else {
-            db::threads::reopen(&mut change.tx, thread).await?;
-        }
-        pass_turn(
-            &mut change,
-            context.proposal,
-            thread,
-            &authors,
-            if answered { ThreadHandover::Answered } else { ThreadHandover::Reopened },
-        )
-        .await?;
-        change.commit().await
-    }
-}
 
 #[async_trait]
 impl Handle<AssignThread> for Service {

@@ -40,9 +40,9 @@ impl Handle<ListEventActions> for Service {
 }
 
 impl Service {
-    /// Lists all events, or those of one account.
-    pub(crate) async fn list_events(&self, account: Option<AccountId>, after: Option<String>) -> Result<Page<SecurityEvent>> {
-        self.load_events(&EventQuery { account, ..EventQuery::default() }, after).await
+    /// Lists the events of one account.
+    pub(crate) async fn list_events(&self, account: AccountId, after: Option<String>) -> Result<Page<SecurityEvent>> {
+        self.load_events(&EventQuery { account: Some(account), ..EventQuery::default() }, after).await
     }
 
     /// Lists the events that match a filter, for the command line.

@@ -1,6 +1,6 @@
 //! A team's merge policy.
 
-use api::teams::{ChangePolicy, SetPolicy};
+use api::teams::ChangePolicy;
 use async_trait::async_trait;
 use db::locks::TeamLock;
 use model::account::Caller;
@@ -10,16 +10,13 @@ use serde_json::json;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
-impl Handle<SetPolicy> for Service {
-    async fn handle(&self, caller: &Caller, SetPolicy { team: slug, policy }: SetPolicy) -> Result<()> {
-        self.update_policy(caller, &slug, |_| policy).await
-    }
-}
-
-#[async_trait]
 impl Handle<ChangePolicy> for Service {
     async fn handle(&self, caller: &Caller, rules: ChangePolicy) -> Result<()> {
-        let apply = |before: Policy| Policy {
+        let grant = self.authorize_admin(caller, &rules.team).await?;
+        // The policy is read and written under one lock, so that two admins' changes of different rules both stay.
+        let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
+        let before = db::policies::find_by_team(&mut *change.tx, grant.team).await?;
+        let policy = Policy {
             approvals: rules.approvals.unwrap_or(before.approvals),
             cover: rules.cover.unwrap_or(before.cover),
             changes_block: rules.changes_block.unwrap_or(before.changes_block),
@@ -30,16 +27,6 @@ impl Handle<ChangePolicy> for Service {
             browser_approvals: rules.browser_approvals.or(before.browser_approvals),
             machine_approvals: rules.machine_approvals.unwrap_or(before.machine_approvals),
         };
-        self.update_policy(caller, &rules.team, apply).await
-    }
-}
-
-impl Service {
-    /// Reads and writes the policy under one lock, so that two admins' changes of different rules both stay.
-    async fn update_policy(&self, caller: &Caller, slug: &str, apply: impl FnOnce(Policy) -> Policy + Send) -> Result<()> {
-        let grant = self.authorize_admin(caller, slug).await?;
-        let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
-        let policy = apply(db::policies::find_by_team(&mut *change.tx, grant.team).await?);
         validate_policy(policy)?;
         db::policies::update_for_team(&mut change.tx, grant.team, policy).await?;
         change.check_comment_times(grant.team).await?;

@@ -1,6 +1,6 @@
-//! The clicks that write into an architecture: answers, acceptances and the flows of sequence diagrams.
+//! The clicks that write into an architecture: answers and acceptances. Also the analysis of sequence diagrams.
 
-use api::architectures::{AcceptFinding, AddSequenceFlow, AnalyseSequence, AnswerFinding, GetArchitecture};
+use api::architectures::{AcceptFinding, AnalyseSequence, AnswerFinding, GetArchitecture};
 use api::proposals::{CloseProposal, HoldProposal, MergeProposal};
 use api::suggestions::AcceptSuggestion;
 use api::threads::ListThreads;
@@ -14,7 +14,7 @@ use model::revision::ComparisonSide;
 use sqlx::PgPool;
 use testkit::world::{World, conflict_code, invalid_field};
 
-pub const DIAGRAM: &str = "sequenceDiagram\n    app->>shop: buy 🦀\n    shop->>stock: take\n    stock-->>shop: taken\n";
+const DIAGRAM: &str = "sequenceDiagram\n    app->>shop: buy 🦀\n    shop->>stock: take\n    stock-->>shop: taken\n";
 
 /// Has questions, an error and a sequence diagram.
 pub fn shop() -> String {
@@ -79,16 +79,15 @@ async fn a_reviewers_clicks_are_suggestions_and_their_approval_still_counts(db: 
     let (one, other) = tokio::join!(world.service.call(&world.cy, click.clone()), world.service.call(&world.cy, click.clone()));
     assert_eq!(one, other);
     let accepted = world.service.call(&world.cy, acceptance(&world, proposal, "Rebuilt nightly.").await).await;
-    let added = world.service.call(&world.bo, AddSequenceFlow { proposal, diagram: DIAGRAM.into() }).await;
-    assert_eq!(world.service.call(&world.vi, ListThreads { proposal }).await.unwrap().len(), 3);
+    assert_eq!(world.service.call(&world.vi, ListThreads { proposal }).await.unwrap().len(), 2);
     assert_eq!(world.text(proposal).await, shop());
 
-    for suggested in [one, accepted, added] {
+    for suggested in [one, accepted] {
         let thread = suggested.unwrap().suggestion.unwrap();
         world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await.unwrap();
     }
     let text = world.text(proposal).await;
-    assert!([&click.words, "Rebuilt nightly.", "flow \"Flow\""].iter().all(|words| text.contains(words)), "{text}");
+    assert!([&click.words, "Rebuilt nightly."].iter().all(|words| text.contains(words)), "{text}");
     assert_eq!(parse_model(&text).problems, []);
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, revision, Verdict::Approve).await.unwrap();
@@ -130,7 +129,7 @@ async fn any_reason_stays_one_comment(db: PgPool) {
 }
 
 #[testkit::test]
-async fn any_reader_analyses_a_sequence_diagram_and_an_author_adds_its_flow(db: PgPool) {
+async fn any_reader_analyses_a_sequence_diagram_and_learns_when_the_text_has_its_flow(db: PgPool) {
     let world = World::new(db).await;
     let text = format!("# Reserve\n\n```mermaid\n{DIAGRAM}```");
     let proposal = proposal_with(&world, &text).await;
@@ -145,11 +144,6 @@ async fn any_reader_analyses_a_sequence_diagram_and_an_author_adds_its_flow(db: 
     let chosen = analyse(Some(SequenceChoice { flow: "Take".into(), separate: vec!["stock".into()] })).await.unwrap();
     assert_eq!(chosen.block.unwrap(), "```architecture\nclient app\nservice stock\nflow \"Take\" app -> stock\n```");
 
-    let add = |diagram: &str| world.service.call(&world.ada, AddSequenceFlow { proposal, diagram: diagram.into() });
-    let (one, other) = tokio::join!(add(DIAGRAM), add(DIAGRAM));
-    one.or(other).unwrap();
-    assert_eq!(world.text(proposal).await, format!("{text}\n\n{block}"));
+    world.write(&world.ada, proposal, &format!("{text}\n\n{block}")).await;
     assert_eq!(analyse(None).await.unwrap().block, None);
-    assert_eq!(conflict_code(add(DIAGRAM).await), "flow-exists");
-    assert_eq!(conflict_code(add("sequenceDiagram\na->>b: c").await), "diagram-gone");
 }

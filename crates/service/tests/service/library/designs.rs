@@ -3,10 +3,11 @@
 use std::collections::HashSet;
 
 use api::designs::{
-    ArchiveDesign, CreateDesign, CreateProposal, DeleteDesign, GetDesign, GetHistory, ListTemplates, ReadAccepted, RenameDesign, SetLabels,
+    ArchiveDesign, CreateDesign, CreateProposal, DeleteDesign, GetDesign, GetHistory, ReadAccepted, RenameDesign, SetLabels,
 };
 use api::proposals::{CloseProposal, GetProposal, HoldProposal, MergeProposal};
 use api::reviews::WithdrawReview;
+use api::templates::ListTeamTemplates;
 use api::threads::ResolveThread;
 use model::design::{DesignFilter, DesignState};
 use model::error::AppError;
@@ -48,7 +49,7 @@ async fn merged_proposal(world: &World) -> ProposalId {
 #[testkit::test]
 async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) {
     let world = World::new(db).await;
-    let templates = world.service.call(&world.ada, ListTemplates {}).await.unwrap();
+    let templates = world.service.call(&world.ada, ListTeamTemplates { team: SLUG.into() }).await.unwrap().templates;
     assert!(templates.len() >= 2);
     let made = world
         .service

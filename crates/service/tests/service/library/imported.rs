@@ -1,7 +1,7 @@
 //! What a design that came with an archive shows, and what it counts for.
 
 use api::archives::ImportFile;
-use api::decision_log::{GetDecisionChart, ListDecisionRows};
+use api::decision_log::ListDecisionRows;
 use api::designs::{BrowseDesigns, ListActiveDesigns, ListProposals, SetLabels};
 use api::hand_over::SetDesignOwner;
 use api::home::GetHome;
@@ -11,6 +11,7 @@ use api::standing::GetStanding;
 use model::account::Caller;
 use model::decision_log::Week;
 use model::origin::ImportFacts;
+use model::proposal::ClosedAs;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, read};
@@ -81,6 +82,18 @@ async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgP
 }
 
 #[testkit::test]
+async fn the_chart_counts_no_imported_decision(db: PgPool) {
+    let world = World::new(db).await;
+    import_archive(&world).await;
+    for _ in 0..5 {
+        let close = CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(world.draft_proposal().await, "No.") };
+        world.service.call(&world.ada, close).await.unwrap();
+    }
+    let list = world.service.call(&world.di, ListDecisionRows::default()).await.unwrap();
+    assert_eq!((list.total, list.chart.unwrap().weeks.iter().map(Week::total).sum::<u32>()), (9, 5));
+}
+
+#[testkit::test]
 async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
     let world = World::new(db).await;
     import_archive(&world).await;
@@ -91,8 +104,6 @@ async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
         let me = world.service.get_me(who).await.unwrap();
         assert_eq!((home_rows(&world, who).await, me.waiting, me.recent.len()), (0, 0, 0), "{}", who.name);
     }
-    let chart = world.service.call(&world.di, GetDecisionChart {}).await.unwrap();
-    assert_eq!(chart.weeks.iter().map(Week::total).sum::<u32>(), 0);
     let told: i64 = sqlx::query_scalar("select count(*) from inbox").fetch_one(&world.db).await.unwrap();
     assert_eq!(told, 0);
 

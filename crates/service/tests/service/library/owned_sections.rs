@@ -2,7 +2,6 @@
 
 use api::designs::{AddOwner, CreateProposal};
 use api::proposals::MergeProposal;
-use api::teams::SetPolicy;
 use model::gate::RequirementName::{Approved, OwnersApproved};
 use model::ids::ProposalId;
 use model::policy::{ApprovalScope, Policy};
@@ -11,7 +10,7 @@ use model::section::Section;
 use sha2::{Digest, Sha256};
 use sqlx::PgPool;
 use sqlx::types::Json;
-use testkit::world::{SLUG, World};
+use testkit::world::{SLUG, World, set_policy};
 
 const SECURITY: &str = "## Security\n\nKeys are rotated.\n\n";
 
@@ -89,7 +88,7 @@ async fn an_approval_from_before_an_upgrade_covers_what_its_giver_saw_and_no_mor
     let accepted = design("<details><summary>In force</summary>\n\n", "<h2>Rollout</h2>\n\nOn Friday.\n");
     let proposal = propose_on(&world, &accepted).await;
     let policy = Policy { cover: ApprovalScope::BySection, ..Policy::default() };
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, policy)).await.unwrap();
     store_as_released(&world.db).await;
     send(&world, proposal, &accepted.replace("Friday", "Monday")).await;
     assert_eq!(world.reviewers(proposal).await.len(), 1, "the owner's section is as it was accepted");

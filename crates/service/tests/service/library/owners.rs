@@ -5,7 +5,6 @@ use api::groups::{AddGroupMember, RemoveGroup, RemoveGroupMember};
 use api::labels::{AddLabelOwner, ListLabels, RemoveLabelOwner, SetLabelPolicy};
 use api::proposals::{MergeProposal, SendForReview};
 use api::reviews::{OverrideRequirement, RemoveOverride};
-use api::teams::SetPolicy;
 use model::account::Caller;
 use model::error::AppError;
 use model::gate::RequirementName::{Approved, OwnersApproved};
@@ -14,7 +13,7 @@ use model::policy::Policy;
 use model::review::Verdict;
 use serde_json::json;
 use sqlx::PgPool;
-use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field, read};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field, read, set_policy};
 
 /// Makes someone the owner of a section of D-1, as Di.
 async fn add_owner(world: &World, heading: &str, who: &str) {
@@ -201,9 +200,9 @@ async fn a_merge_needs_an_approval_of_each_owner_whose_section_changes(db: PgPoo
         .unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, []);
     world.service.call(&world.di, RemoveOverride { proposal, requirement: OwnersApproved }).await.unwrap();
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { owners: false, ..Policy::default() } }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy { owners: false, ..Policy::default() })).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, []);
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy::default() }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy::default())).await.unwrap();
 
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, []);

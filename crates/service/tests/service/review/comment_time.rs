@@ -3,14 +3,14 @@
 use api::designs::{GetDesign, SetDesignPolicy};
 use api::proposals::MergeProposal;
 use api::reviews::{GetGate, OverrideRequirement};
-use api::teams::{GetTeam, SetPolicy};
+use api::teams::GetTeam;
 use api::time_zones::SetTimeZone;
 use model::error::Result;
 use model::gate::RequirementName::CommentTime;
 use model::policy::Policy;
 use model::review::Verdict;
 use sqlx::PgPool;
-use testkit::world::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field, set_policy};
 use time::macros::datetime;
 use time::{Duration, OffsetDateTime};
 
@@ -18,7 +18,7 @@ use time::{Duration, OffsetDateTime};
 const APPROVED: OffsetDateTime = datetime!(2027-03-26 12:00 UTC);
 
 async fn set_days(world: &World, comment_days: Option<u8>) -> Result<()> {
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { comment_days, ..Policy::default() } }).await
+    world.service.call(&world.di, set_policy(SLUG, Policy { comment_days, ..Policy::default() })).await
 }
 
 /// Runs the jobs some days after the approval, and returns Ada's notices, with those that are done.

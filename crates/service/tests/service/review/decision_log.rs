@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use api::decision_log::{GetDecisionChart, GetDecisionLog, ListDecisionRows};
+use api::decision_log::{GetDecisionLog, ListDecisionRows};
 use api::proposals::{CloseProposal, MergeProposal, ReopenProposal};
 use api::readers::SetRestricted;
 use api::time_zones::SetTimeZone;
@@ -22,9 +22,10 @@ async fn log(world: &World, who: &Caller) -> Vec<(i32, Outcome, String)> {
     page.items.into_iter().map(|entry| (entry.design, entry.outcome, entry.summary)).collect()
 }
 
-/// Returns the weeks that have decisions, as of the Tuesday after.
+/// Returns the weeks that have decisions, as of the Tuesday after. Fewer than five decisions have no chart.
 async fn weeks(world: &World, who: &Caller) -> Vec<Week> {
-    let chart = world.at(MONDAY + Duration::DAY).service.call(who, GetDecisionChart {}).await.unwrap();
+    let list = world.at(MONDAY + Duration::DAY).service.call(who, ListDecisionRows::default()).await.unwrap();
+    let Some(chart) = list.chart else { return Vec::new() };
     assert_eq!((chart.weeks.len(), chart.weeks[11].monday.as_str()), (12, "11 January 2027"));
     chart.weeks.into_iter().filter(|week| week.total() > 0).collect()
 }
@@ -56,10 +57,10 @@ async fn the_log_has_every_yes_and_no_with_its_reason(db: PgPool) {
 #[testkit::test]
 async fn weeks_follow_the_teams_time_zone_and_have_the_median_time(db: PgPool) {
     let world = World::new(db).await;
-    for days in [1, 2, 30] {
+    for days in [1, 1, 2, 30, 30] {
         accept(&world, days, "Yes.").await;
     }
-    let week = |monday: &str| [Week { monday: monday.into(), accepted: 3, median_minutes: Some(2 * 24 * 60), ..Week::default() }];
+    let week = |monday: &str| [Week { monday: monday.into(), accepted: 5, median_minutes: Some(2 * 24 * 60), ..Week::default() }];
     assert_eq!(weeks(&world, &world.vi).await, week("11 January 2027"));
     world.service.call(&world.di, SetTimeZone { team: SLUG.into(), time_zone: "America/Los_Angeles".into() }).await.unwrap();
     assert_eq!(weeks(&world, &world.vi).await, week("4 January 2027"));
@@ -71,9 +72,14 @@ async fn a_decision_counts_only_for_those_who_can_read_its_design(db: PgPool) {
     accept(&world, 1, "We buy Kestrel.").await;
     world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
     assert_eq!(log(&world, &world.ada).await, [(1, Outcome::Accepted, "We buy Kestrel.".to_owned())]);
-    assert_eq!(weeks(&world, &world.ada).await.len(), 1);
     for who in [&world.vi, &world.di, &world.eve] {
-        assert_eq!((log(&world, who).await, weeks(&world, who).await), (vec![], vec![]), "{}", who.name);
+        assert_eq!(log(&world, who).await, [], "{}", who.name);
+    }
+    for _ in 0..5 {
+        accept(&world, 1, "Yes.").await;
+    }
+    for (who, count) in [(&world.ada, 6), (&world.vi, 5), (&world.di, 5), (&world.eve, 0)] {
+        assert_eq!(weeks(&world, who).await.iter().map(Week::total).sum::<u32>(), count, "{}", who.name);
     }
 }
 

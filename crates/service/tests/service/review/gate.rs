@@ -3,7 +3,7 @@
 use api::designs::{CreateProposal, GetDecision, GetDesign, GetHistory, SetDesignPolicy};
 use api::proposals::MergeProposal;
 use api::reviews::{DismissReview, GetGate, GetReviewBoard, OverrideRequirement, RemoveOverride, WithdrawReview};
-use api::teams::{RemoveMember, SetPolicy};
+use api::teams::RemoveMember;
 use api::threads::{ListThreads, ResolveThread, SetThreadKind};
 use model::error::AppError;
 use model::gate::RequirementName::{
@@ -16,7 +16,7 @@ use model::review::{ReviewStatus, Verdict};
 use model::role::Role;
 use model::thread::Kind;
 use sqlx::PgPool;
-use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field, set_policy};
 
 #[testkit::test]
 async fn a_draft_has_unmet_requirements_and_an_approved_revision_has_none(db: PgPool) {
@@ -199,7 +199,7 @@ async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: Pg
     let world = World::new(db).await;
     let (proposal, other) = (world.approved_proposal().await, world.approved_proposal().await);
     let two = Policy { approvals: 2, ..Policy::default() };
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: two }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, two)).await.unwrap();
     assert_eq!((world.unmet_requirements(proposal).await, world.unmet_requirements(other).await), (vec![Approved], vec![Approved]));
     assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
     world.service.call(&world.di, SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(Policy::default()) }).await.unwrap();
@@ -215,18 +215,18 @@ async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: Pg
     let own = format!("gave it its own rules: a merge needs {}", Policy::default().describe());
     assert_eq!(told[..2], ["switched it back to the team's rules", &own], "what changes nothing is not told: {told:?}");
     let none = Policy { approvals: 0, ..two };
-    assert_eq!(invalid_field(world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: none }).await), "approvals");
+    assert_eq!(invalid_field(world.service.call(&world.di, set_policy(SLUG, none)).await), "approvals");
     assert_eq!(
         invalid_field(world.service.call(&world.di, SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(none) }).await),
         "approvals"
     );
-    assert!(matches!(world.service.call(&world.ada, SetPolicy { team: SLUG.into(), policy: two }).await, Err(AppError::Forbidden(_))));
+    assert!(matches!(world.service.call(&world.ada, set_policy(SLUG, two)).await, Err(AppError::Forbidden(_))));
 }
 
 #[testkit::test]
 async fn a_per_section_approval_stays_valid_for_unchanged_sections(db: PgPool) {
     let world = World::new(db).await;
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: BY_SECTION }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, BY_SECTION)).await.unwrap();
     let proposal = world.approved_proposal().await;
     assert_eq!(world.unmet_requirements(proposal).await, []);
     world.write(&world.ada, proposal, &TEXT.replace("One table", "Two tables")).await;
@@ -243,7 +243,7 @@ async fn a_per_section_approval_stays_valid_for_unchanged_sections(db: PgPool) {
 #[testkit::test]
 async fn per_section_approval_is_needed_only_for_changes_to_the_accepted_text(db: PgPool) {
     let world = World::new(db).await;
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: BY_SECTION }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, BY_SECTION)).await.unwrap();
     let first = world.approved_proposal().await;
     world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (proposal, _) = world

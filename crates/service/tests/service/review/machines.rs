@@ -4,7 +4,6 @@ use api::designs::SetDesignPolicy;
 use api::labels::SetLabelPolicy;
 use api::proposals::{MergeProposal, SendForReview};
 use api::reviews::{GetGate, GetReviewBoard, WithdrawReview};
-use api::teams::SetPolicy;
 use model::account::Caller;
 use model::approval::IneligibleReason;
 use model::gate::RequirementName::{Approved, NoChangesRequested};
@@ -12,7 +11,7 @@ use model::policy::Policy;
 use model::request::Party;
 use model::review::{ReviewStatus, Verdict};
 use sqlx::PgPool;
-use testkit::world::{SLUG, World, conflict_code, create_member};
+use testkit::world::{SLUG, World, conflict_code, create_member, set_policy};
 
 async fn add_machine(world: &World) -> Caller {
     let machine = create_member(&world.db, world.team, "Pipeline", "editor").await;
@@ -68,7 +67,7 @@ async fn the_gate_the_machines_group_and_the_next_step_follow_the_rules_that_app
         (true, [Some(true), None], Some(false), false),
     ] {
         let (service, admin) = (&world.service, &world.di);
-        service.call(admin, SetPolicy { team: SLUG.into(), policy: rules(team) }).await.unwrap();
+        service.call(admin, set_policy(SLUG, rules(team))).await.unwrap();
         for (label, allows) in [("api", api), ("pci", pci)] {
             service.call(admin, SetLabelPolicy { team: SLUG.into(), label: label.into(), policy: allows.map(rules) }).await.unwrap();
         }

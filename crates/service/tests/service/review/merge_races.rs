@@ -3,7 +3,6 @@
 use api::designs::SetDesignPolicy;
 use api::proposals::{CloseProposal, MergeProposal};
 use api::reviews::OverrideRequirement;
-use api::teams::SetPolicy;
 use api::threads::SetThreadKind;
 use db::log::{Batch, append};
 use model::error::AppError;
@@ -14,7 +13,7 @@ use model::review::Verdict;
 use model::thread::Kind;
 use rooms::{RoomError, lineage};
 use sqlx::PgPool;
-use testkit::world::{SLUG, TEXT, World, conflict_code, in_order, wait_for_blocked_queries};
+use testkit::world::{SLUG, TEXT, World, conflict_code, in_order, set_policy, wait_for_blocked_queries};
 
 /// Appends an edit by Ada in `tx`, as the committer would.
 async fn append_edit(world: &World, tx: &mut sqlx::PgConnection, proposal: ProposalId, text: &str) {
@@ -216,7 +215,7 @@ async fn policy_changes_wait_for_a_merge_in_progress(db: PgPool) {
     wait_for_blocked_queries(&world.db, 1).await;
     let of_team = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: STRICTER }).await }
+        async move { world.service.call(&world.di, set_policy(SLUG, STRICTER)).await }
     });
     wait_for_blocked_queries(&world.db, 2).await;
     let of_design = tokio::spawn({

@@ -4,7 +4,6 @@ use api::designs::{CreateProposal, GetDecision, SetDesignKind};
 use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, GetChecklist, RemoveQuestion};
 use api::proposals::MergeProposal;
 use api::reviews::{GetGate, GetReviewBoard, OverrideRequirement};
-use api::teams::SetPolicy;
 use model::account::Caller;
 use model::error::{AppError, Result};
 use model::gate::RequirementName::PracticesMet;
@@ -14,7 +13,7 @@ use model::policy::Policy;
 use model::practice::{AnswerChoice, DesignKind, Practice, Question, QuestionStatus};
 use model::review::Verdict;
 use sqlx::PgPool;
-use testkit::world::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field, set_policy};
 
 /// An architecture in which the ledger database is a single point of failure.
 const TEXT: &str = "\
@@ -51,11 +50,7 @@ async fn high_risk_questions_need_good_answers_which_the_next_proposal_inherits(
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     // The architecture requirement is tested elsewhere.
-    world
-        .service
-        .call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { architecture: false, ..Policy::default() } })
-        .await
-        .unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy { architecture: false, ..Policy::default() })).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [], "nothing is asked of a design of no kind");
     assert_eq!(invalid_field(answer(&world, &world.ada, proposal, "Q101", AnswerChoice::Met, "").await), "question");
 

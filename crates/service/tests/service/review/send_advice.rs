@@ -2,12 +2,11 @@
 
 use api::designs::{AddOwner, CreateProposal};
 use api::proposals::{GetSendAdvice, MergeProposal, RemoveLeftovers};
-use api::teams::SetPolicy;
 use api::threads::ResolveThread;
 use model::policy::Policy;
 use model::thread::Kind;
 use sqlx::PgPool;
-use testkit::world::{SLUG, TEXT, World};
+use testkit::world::{SLUG, TEXT, World, set_policy};
 
 #[testkit::test]
 async fn only_the_templates_empty_sections_and_untouched_example_are_removed(db: PgPool) {
@@ -47,7 +46,7 @@ async fn an_amendment_is_offered_whoever_blocked_on_the_words_that_it_changes(db
 async fn the_owners_are_named_without_being_asked_yet(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { owners: true, ..Policy::default() } }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy { owners: true, ..Policy::default() })).await.unwrap();
     world
         .service
         .call(&world.di, AddOwner { team: SLUG.into(), number: 1, heading: "Storage".into(), who: world.cy.email.clone() })

@@ -4,7 +4,6 @@ use api::conflicts::{ListConflicts, ResolveConflict};
 use api::designs::CreateProposal;
 use api::proposals::{CompareSides, GetProposal, HoldProposal, MergeProposal, MergeRevisionOnly, SendForReview};
 use api::reviews::{GetReviewBoard, OverrideRequirement};
-use api::teams::SetPolicy;
 use api::timelines::RestoreText;
 use model::account::Caller;
 use model::conflict::{Conflict, Resolution};
@@ -19,7 +18,7 @@ use service::DesignImport;
 use sqlx::PgPool;
 use testkit::edited_design::{Case, Edits};
 use testkit::random::cases;
-use testkit::world::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field, set_policy};
 
 mod behind;
 mod linked;
@@ -157,7 +156,7 @@ async fn an_unchanged_text_needs_a_new_revision_and_new_approvals_after_a_confli
     assert_eq!(world.service.call(&world.ada, wording_only).await, Ok(3));
     assert_eq!(world.service.call(&world.bo, GetReviewBoard { proposal }).await.unwrap().carriable, None);
     for cover in [ApprovalScope::BySection, ApprovalScope::Whole] {
-        world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
+        world.service.call(&world.di, set_policy(SLUG, Policy { cover, ..Policy::default() })).await.unwrap();
         assert_eq!(world.unmet_requirements(proposal).await, [Approved]);
     }
     merge(&world, proposal).await;
@@ -174,7 +173,7 @@ async fn restoring_an_approved_revision_does_not_undo_a_version_under_the_old_ap
     world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::Revision(1) }).await.unwrap();
     assert_eq!(world.send(proposal).await, Ok(2));
     for cover in [ApprovalScope::BySection, ApprovalScope::Whole] {
-        world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
+        world.service.call(&world.di, set_policy(SLUG, Policy { cover, ..Policy::default() })).await.unwrap();
         assert_eq!(world.unmet_requirements(proposal).await, [Approved], "{cover:?}");
     }
 }

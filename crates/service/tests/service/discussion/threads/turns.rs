@@ -1,10 +1,10 @@
 //! Whose turn it is in a thread after it is answered, asked again or assigned.
 
-use api::threads::{AnswerThread, AssignThread, ListThreads, ResolveThread};
+use api::threads::{AnswerPoint, AssignThread, ListThreads, PublishDraft, ResolveThread};
 use model::account::Caller;
-use model::error::AppError;
-use model::ids::{AccountId, ProposalId};
-use model::thread::Kind;
+use model::error::{AppError, Result};
+use model::ids::{AccountId, ProposalId, ThreadId};
+use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{World, conflict_code, invalid_field};
 
@@ -13,33 +13,37 @@ async fn count_turns(world: &World, who: &Caller, proposal: ProposalId) -> usize
     world.service.call(who, ListThreads { proposal }).await.unwrap().iter().filter(|thread| thread.yours).count()
 }
 
+/// Says Done or Not yet, and posts that at once.
+async fn answer(world: &World, who: &Caller, thread: ThreadId, outcome: Outcome) -> Result<()> {
+    let draft = world.service.call(who, AnswerPoint::new(thread, outcome, "See the text.")).await?;
+    world.service.call(who, PublishDraft { thread: ThreadId(draft.0) }).await
+}
+
 #[testkit::test]
 async fn an_answered_thread_waits_for_its_author_until_they_resolve_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     assert_eq!((count_turns(&world, &world.ada, proposal).await, count_turns(&world, &world.bo, proposal).await), (1, 0));
-    for who in [&world.bo, &world.cy, &world.di] {
-        assert!(matches!(world.service.call(who, AnswerThread { thread, answered: true }).await, Err(AppError::Forbidden(_))));
-    }
+    assert!(matches!(answer(&world, &world.bo, thread, Outcome::Done).await, Err(AppError::Forbidden(_))));
 
-    world.service.call(&world.ada, AnswerThread { thread, answered: true }).await.unwrap();
+    answer(&world, &world.ada, thread, Outcome::Done).await.unwrap();
     assert_eq!((count_turns(&world, &world.ada, proposal).await, count_turns(&world, &world.bo, proposal).await), (0, 1));
     assert_eq!(
         (world.your_turn(&world.ada).await, world.your_turn(&world.bo).await),
         (vec![], vec!["Ada answered the comment on “twice”".into()])
     );
 
-    world.service.call(&world.bo, AnswerThread { thread, answered: false }).await.unwrap();
+    answer(&world, &world.bo, thread, Outcome::NotYet).await.unwrap();
     assert_eq!(
         (world.your_turn(&world.ada).await, world.your_turn(&world.bo).await),
         (vec!["Bo asked for another answer on “twice”".into()], vec![])
     );
 
-    world.service.call(&world.ada, AnswerThread { thread, answered: true }).await.unwrap();
+    answer(&world, &world.ada, thread, Outcome::Done).await.unwrap();
     world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     assert_eq!((world.your_turn(&world.ada).await, world.your_turn(&world.bo).await), (vec![], vec![]));
-    assert_eq!(conflict_code(world.service.call(&world.ada, AnswerThread { thread, answered: false }).await), "resolved");
+    assert_eq!(conflict_code(answer(&world, &world.ada, thread, Outcome::Done).await), "resolved");
     world.service.call(&world.bo, ResolveThread { thread, resolved: false }).await.unwrap();
     assert_eq!(count_turns(&world, &world.ada, proposal).await, 1, "it is to be answered anew");
 }
@@ -61,10 +65,10 @@ async fn an_assigned_thread_is_only_the_assignees_turn(db: PgPool) {
         (world.your_turn(&world.ada).await, world.your_turn(&world.cy).await),
         (vec![], vec!["Ada asked for a follow-up on “twice”".into()])
     );
-    world.service.call(&world.cy, AnswerThread { thread, answered: true }).await.unwrap();
+    answer(&world, &world.cy, thread, Outcome::Done).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, ["Cy answered the comment on “twice”"]);
 
-    world.service.call(&world.bo, AnswerThread { thread, answered: false }).await.unwrap();
+    answer(&world, &world.bo, thread, Outcome::NotYet).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Bo asked for another answer on “twice”"]);
     sqlx::query("delete from members where account = $1").bind(world.cy.account.0).execute(&world.db).await.unwrap();
     assert_eq!(count_turns(&world, &world.ada, proposal).await, 1, "whoever has left answers nothing");

@@ -3,7 +3,6 @@
 use api::designs::{GetDecision, ListActiveDesigns};
 use api::proposals::{AddReviewers, CloseProposal, MergeProposal};
 use api::reviews::DismissReview;
-use api::teams::SetPolicy;
 use model::home::Section;
 use model::next_step::{MainAction, STUCK_AFTER, Step};
 use model::policy::Policy;
@@ -12,7 +11,7 @@ use model::status::Status;
 use model::thread::Kind;
 use platform::clock::Clock;
 use sqlx::PgPool;
-use testkit::world::{SLUG, World, service};
+use testkit::world::{SLUG, World, service, set_policy};
 use time::Duration;
 
 use super::Scene;
@@ -74,7 +73,7 @@ async fn a_dismissed_reviewer_is_told_and_a_commenter_hears_of_the_end(db: PgPoo
 async fn a_list_says_ready_as_soon_as_the_time_for_comments_ends(db: PgPool) {
     let world = World::new(db).await;
     let policy = Policy { comment_days: Some(1), ..Policy::default() };
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, policy)).await.unwrap();
     let proposal = world.approved_proposal().await;
     let gate = world.service.call(&world.vi, api::reviews::GetReviewBoard { proposal }).await.unwrap().gate;
     let end = gate.requirements.iter().find_map(|one| one.until).unwrap();

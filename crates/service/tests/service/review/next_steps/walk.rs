@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use api::teams::{RemoveMember, SetPolicy};
+use api::teams::RemoveMember;
 use model::next_step::Step;
 use model::policy::{ApprovalScope, Policy};
 use model::proposal::ProposalState;
@@ -12,7 +12,7 @@ use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use sqlx::PgPool;
 use testkit::random::cases;
-use testkit::world::{SLUG, World, service};
+use testkit::world::{SLUG, World, service, set_policy};
 
 use super::Scene;
 
@@ -31,7 +31,7 @@ async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) 
         let world = World { service: service(&world.db, Clock::system()), ..world.clone() };
         let cover = if random.random() { ApprovalScope::Whole } else { ApprovalScope::BySection };
         let policy = Policy { approvals: random.random_range(1..=2), cover, changes_block: random.random_bool(0.8), ..Policy::default() };
-        world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy }).await.unwrap();
+        world.service.call(&world.di, set_policy(SLUG, policy)).await.unwrap();
         println!("seed {seed}: {policy:?}");
         let scene = Scene::new(world).await;
         if seed % 2 == 1 {

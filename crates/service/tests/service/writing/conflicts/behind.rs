@@ -5,7 +5,7 @@ use model::gate::RequirementName::{BaseCurrent, TextAsRevised};
 use super::*;
 
 async fn set_cover(world: &World, cover: ApprovalScope) {
-    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy { cover, ..Policy::default() })).await.unwrap();
 }
 
 #[testkit::test]

@@ -64,7 +64,7 @@ fn is_done<T: std::fmt::Debug>(answer: Result<T>) -> bool {
 impl<'a> Play<'a> {
     async fn new(world: &'a World, pictures: &'a [String; VALUES], seed: u64) -> Self {
         let cover = if seed.is_multiple_of(2) { ApprovalScope::Whole } else { ApprovalScope::BySection };
-        world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
+        world.service.call(&world.di, set_policy(SLUG, Policy { cover, ..Policy::default() })).await.unwrap();
         let first: Vec<String> = (0..FORMS.len()).map(|part| fill(part, 0, pictures)).collect();
         let import =
             DesignImport { title: "Title 0".into(), markdown: markdown(first.iter().map(String::as_str)).into(), restricted: false };
