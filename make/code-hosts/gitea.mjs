@@ -29,7 +29,7 @@ async function awaitStatus(sha, state, description) {
 await call('POST', '/user/repos', { name: 'books', private: true, auto_init: true, default_branch: 'main' })
 await call('POST', `${repository}/branch_protections`, { rule_name: 'main', enable_status_check: true, status_check_contexts: [CONTEXT] })
 const { connection, secret } = await connect('gitea', `${url}/acme/books/`, 'expired')
-const replaceToken = (token) => ines.rpc('integrations/replace_token', { team: TEAM, connection: connection.id, token })
+const replaceToken = (token) => ines.rpc('integrations/edit', { team: TEAM, connection: connection.id, token })
 const config = { url: connection.inbound_url, secret, content_type: 'json' }
 const hook = await call('POST', `${repository}/hooks`, { type: 'gitea', active: true, events: ['pull_request'], config })
 const proposal = await propose()

@@ -126,7 +126,7 @@ operations! {
         /// At most 100 characters, or empty for none.
         #[serde(default)]
         name: String,
-    } -> (), rpc: "/rpc/integrations/rename", rest: {
+    } -> (), rest: {
         route: Post("/teams/{slug}/hooks/{connection}/rename"), id: "rename_hook", tag: "hooks",
         summary: "Give a hook another name.",
     };
@@ -182,7 +182,7 @@ operations! {
         #[schema(value_type = Uuid)]
         connection: ConnectionId,
         token: String,
-    } -> (), rpc: "/rpc/integrations/replace_token", rest: {
+    } -> (), rest: {
         route: Post("/teams/{slug}/hooks/{connection}/token"), id: "replace_hook_token", tag: "hooks",
         summary: "Give a bot or a code host another token.",
         conflicts: Some("`no-key`: the server's keys cannot decrypt its secrets"),

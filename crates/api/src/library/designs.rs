@@ -113,7 +113,7 @@ operations! {
         number: i32,
         /// The `next` value of the previous page.
         after: Option<String>,
-    } -> Page<DecisionSummary>, rpc: "/rpc/designs/decisions", continue_as: true, rest: {
+    } -> Page<DecisionSummary>, rest: {
         route: Get("/teams/{slug}/designs/{number}/decisions"), id: "list_decisions", tag: "decisions",
         summary: "List a design's decisions, newest first, 50 per page.",
         answer: Answer::json::<Self, DecisionList>(200, "One page"),

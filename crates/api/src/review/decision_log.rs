@@ -13,7 +13,7 @@ operations! {
     GetDecisionLog {
         /// The `next` value of the previous page.
         after: Option<String>,
-    } -> Page<LogEntry>, rpc: "/rpc/decision_log/list", continue_as: true, rest: {
+    } -> Page<LogEntry>, rest: {
         route: Get("/decisions"), id: "list_team_decisions", tag: "decisions",
         summary: "List the decisions of the token's team, newest first, 50 per page.",
         answer: Answer::json::<Self, DecisionLog>(200, "One page"),

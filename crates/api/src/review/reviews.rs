@@ -30,7 +30,7 @@ operations! {
         /// The proposal's id
         #[schema(value_type = Uuid)]
         proposal: ProposalId,
-    } -> Gate, rpc: "/rpc/reviews/gate", continue_as: true, rest: {
+    } -> Gate, rest: {
         route: Get("/proposals/{id}/gate"), id: "get_gate", tag: "reviews",
         summary: "Get a proposal's merge requirements and their states.",
         answer: Answer::json::<Self, GateState>(200, "Each requirement and whether it blocks the merge"),

@@ -75,7 +75,6 @@ fn teams() -> Vec<Row> {
         function("time_zones/list", Account, "shows Tokyo", empty_form),
         function("time_zones/get", Read, "shows UTC", team_form),
         function("time_zones/set", Administer, "invalid time_zone", |ids| form(&[("team", &ids.slug), ("time_zone", "")])),
-        function("decision_log/list", Account, "shows items", empty_form),
         function("decision_log/rows", Read, "shows total", team_form),
         function("teams/device_copies", Administer, "done", |ids| form(&[("team", &ids.slug), ("allowed", "true")])),
     ]

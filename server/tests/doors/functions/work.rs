@@ -58,7 +58,6 @@ fn designs_read() -> Vec<Row> {
         function("designs/proposals", Read, "shows Kestrel ledger", ledger),
         function("designs/history", Read, "shows ada", ledger),
         function("designs/read", Read, "shows It forgets.", cache),
-        function("designs/decisions", Read, "shows ada", cache),
         function("designs/standing", Read, "shows Kestrels may forget.", cache),
         function("designs/retire_risk", Write, "invalid reason", |ids| {
             form(&[("team", &ids.slug), ("number", "2"), ("risk", &ids.unknown), ("reason", "")])
@@ -161,7 +160,6 @@ fn timeline() -> Vec<Row> {
 fn reviews() -> Vec<Row> {
     vec![
         function("reviews/board", Read, "shows About kestrels.", proposal),
-        function("reviews/gate", Read, "shows approved", proposal),
         function("reviews/tick_section", Read, "invalid wording", |ids| {
             form(&[("proposal", &ids.proposal), ("wording", ""), ("viewed", "true")])
         }),
@@ -302,7 +300,6 @@ fn unsent() -> Vec<Row> {
 }
 
 fn debates() -> Vec<Row> {
-    let accepted = |ids: &FixtureIds| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")]);
     vec![
         function("why/list", Read, "done", |ids| {
             Body::Json(json!({ "text": { "proposed": { "proposal": ids.proposal, "side": "live" } } }))
