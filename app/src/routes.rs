@@ -40,9 +40,8 @@ pub fn App() -> impl IntoView {
                     <Route path=erased(path!("/help/:page?")) view=lazy::HELP ssr=Async/>
                     <Route path=erased(path!("/teams/:team")) view=lazy::TEAM ssr=Async/>
                     <Route path=erased(path!("/teams/:team/people/:section?")) view=lazy::PEOPLE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/:section?")) view=lazy::TEAM_SETTINGS ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/:section")) view=lazy::TEAM_SETTINGS ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/templates/:template")) view=lazy::TEMPLATE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/integrations")) view=lazy::FORMER_INTEGRATIONS ssr=Async/>
                     <Route path=erased(path!("/teams/:team/remove-sample")) view=lazy::REMOVE_SAMPLE ssr=Async/>
                     <Route path=erased(path!("/teams/:team/import")) view=lazy::IMPORT ssr=Async/>
                     <Route path=erased(path!("/teams/:team/files/*path")) view=lazy::FILE ssr=Async/>

@@ -32,7 +32,7 @@ test('prose is spell-checked and code is not', async ({ firefox, team }) => {
 
 test('a tab bar is not a tab stop, even when it scrolls', async ({ firefox, team }) => {
   await signInWithDesigns(firefox, team)
-  await open(firefox, `${team.url}/teams/${team.slug}/settings`)
+  await open(firefox, `${team.url}/teams/${team.slug}/settings/reviews`)
   await firefox.executeScript(() => {
     const tabs = document.querySelector<HTMLElement>('nav.tabs')!
     tabs.style.maxWidth = '100px'

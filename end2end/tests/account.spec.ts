@@ -5,7 +5,7 @@ import { expect, PASSWORD, signIn, test } from '../fixtures/quorum.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'
 
-test('a row saves itself, a dialog starts in its first field, and old addresses lead to their new place', async ({ team }) => {
+test('a row saves itself, a dialog starts in its first field, and a group’s mention leads to the groups', async ({ team }) => {
   team.allowErrors(/status of 422/)
   const { page } = await team.signInAs('Ann', 'admin')
   await page.goto('/settings')
@@ -38,19 +38,10 @@ test('a row saves itself, a dialog starts in its first field, and old addresses 
   await expect(page).toHaveURL('/settings/security')
 
   const people = `/teams/${team.slug}/people`
-  for (const [old, place, target] of [
-    ['/settings#device', '/settings#device', '#device'],
-    ['/settings#mail', '/settings/notifications#mail', '#mail'],
-    ['/settings#events', '/settings/security#events', '#events'],
-    ['/settings#tokens', '/settings/tokens#tokens', '#tokens'],
-    [`${people}#groups`, `${people}/groups#groups`, '#groups'],
-    [`${people}#invite`, `${people}?dialog=invite`, '#invite-people:focus'],
-  ] as const) {
-    await page.goto('about:blank')
-    await page.goto(old)
-    await expect(page).toHaveURL(place)
-    await expect(page.locator(target)).toBeInViewport()
-  }
+  const anchor = `#group-${crypto.randomUUID()}`
+  await page.goto(people + anchor)
+  await expect(page).toHaveURL(`${people}/groups${anchor}`)
+  await expect(page.locator('#groups')).toBeInViewport()
 })
 
 test('names, passwords, roles and groups are changed without scripts', { tag: '@prove' }, async ({ team, servers }) => {

@@ -54,7 +54,7 @@ test('a new team is in its creator’s time zone, which an admin can change', as
   await page.getByRole('button', { name: 'Create team' }).click()
   await page.waitForURL(`/teams/${team.slug}-east`)
 
-  await page.goto(`/teams/${team.slug}-east/settings/time-zone`)
+  await page.goto(`/teams/${team.slug}-east/settings/general#time-zone`)
   await hydrated(page)
   const section = page.getByRole('region', { name: 'Dates' })
   await expect(section.getByLabel('Time zone')).toHaveValue('Asia/Tokyo')

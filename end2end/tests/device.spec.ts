@@ -187,7 +187,7 @@ test('turning off offline copies removes them and stores no more, without losing
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)
 
-  await admin.page.goto(`/teams/${team.slug}/settings/devices`)
+  await admin.page.goto(`/teams/${team.slug}/settings/access#devices`)
   await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
   await devices.getByRole('switch').uncheck()

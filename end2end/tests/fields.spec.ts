@@ -82,8 +82,8 @@ test('an unsent thread, reply and summary survive a reload and a change of text'
 
 test('the server stores unsent text when the team has turned off offline copies', async ({ team }) => {
   const admin = await team.signInAs('Ada Admin', 'admin')
-  await admin.page.goto(`/teams/${team.slug}/people#devices`)
-  await admin.page.waitForURL('**/settings/access#devices')
+  await admin.page.goto(`/teams/${team.slug}/settings/access#devices`)
+  await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
   await devices.getByRole('switch').uncheck()
   await expect(devices.getByText('Saved', { exact: true })).toBeVisible()

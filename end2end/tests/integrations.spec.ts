@@ -23,7 +23,7 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
   collectErrors(page, errors)
   await page.request.post('/rpc/accounts/sign_in', { form: { email, password: PASSWORD }, headers: { origin: server.url } })
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()
-  await page.goto('/teams/payments/settings')
+  await page.goto('/teams/payments/settings/general')
   await hydrated(page)
   await page.getByRole('link', { name: 'Integrations' }).click()
 

@@ -28,7 +28,7 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
   const openSettings = async (): Promise<void> => {
     await page.goto('about:blank')
     await context.clearCookies()
-    await page.goto(`${server.url}/settings#passkeys`)
+    await page.goto(`${server.url}/settings/security#passkeys`)
     await hydrated(page)
   }
 

@@ -116,7 +116,7 @@ test('a picture is read, commented on and removed', { tag: '@prove' }, async ({ 
 
   await test.step('an admin removes a picture, and its text says so', async () => {
     const admin = await team.signInAs('Al', 'admin')
-    await admin.page.goto(`/teams/${team.slug}/settings/pictures`)
+    await admin.page.goto(`/teams/${team.slug}/settings/general#pictures`)
     await hydrated(admin.page)
     await admin.page.getByText('Storage', { exact: true }).click()
     const list = admin.page.getByRole('list', { name: 'Pictures' })

@@ -56,7 +56,7 @@ test('an admin writes a template with a checklist, and a design starts from it',
   await page.keyboard.press('Escape')
   await expect(newDesign).toBeFocused()
 
-  await page.goto(`/teams/${team.slug}/settings/practices`)
+  await page.goto(`/teams/${team.slug}/settings/reviews#templates`)
   await hydrated(page)
   await page.getByRole('button', { name: 'Add a checklist' }).click()
   await page.getByRole('textbox', { name: 'Name' }).fill('Money')

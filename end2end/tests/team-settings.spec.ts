@@ -121,7 +121,7 @@ test('settings are saved without scripts, and when changed before scripts have l
   const { page, context } = await team.signInAs('Ada', 'admin')
   const storageState = await context.storageState()
   const plain = await (await servers.newContext({ baseURL: team.url, javaScriptEnabled: false, storageState })).newPage()
-  await plain.goto(`/teams/${team.slug}/settings`)
+  await plain.goto(`/teams/${team.slug}/settings/reviews`)
   const rules = plain.getByRole('region', { name: 'Before a merge' })
   await rules.getByLabel('Approvals needed').selectOption('2')
   await rules.getByRole('switch', { name: OWNERS }).uncheck()

@@ -28,6 +28,7 @@ pub mod rest;
 pub mod router;
 pub mod rpc;
 pub mod security;
+mod sent_links;
 pub mod session;
 pub mod shared;
 pub mod sockets;

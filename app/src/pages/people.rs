@@ -20,7 +20,6 @@ use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_location, use_navigate};
 use model::error::{AppError, Result};
 use model::group::Group;
-use model::page::DIALOG_PARAMETER;
 use model::role::Permission;
 use model::rule::TeamRules;
 use model::team::Team;
@@ -44,7 +43,7 @@ enum Section {
 #[component]
 pub fn People() -> impl IntoView {
     let (slug, section) = (text_param("team"), text_param("section"));
-    redirect_anchors(slug, section);
+    follow_group_mention(slug, section);
     let from = page_resource(move || (slug.get(), section.get()), |(slug, section)| load(slug, section));
     let on_own_role = Callback::new(move |()| from.refetch());
     let render = move |(team, section): (Team, Section)| frame(team, section, on_own_role);
@@ -83,18 +82,15 @@ fn frame(team: Team, section: Section, on_own_role: Callback<()>) -> AnyView {
     view! { {title} <SettingsFrame label="People" sections current>{content}</SettingsFrame> }.into_any()
 }
 
-/// Redirects links to anchors of the members page whose targets are elsewhere. Only the browser sees the anchor.
-fn redirect_anchors(team: Memo<String>, section: Memo<String>) {
+/// A group's mention links to `/people#group-ID`, in stored texts and in exports. Only the browser sees the anchor.
+fn follow_group_mention(team: Memo<String>, section: Memo<String>) {
     let (hash, navigate) = (use_location().hash, use_navigate());
     Effect::new(move |_| {
-        let (team, hash) = (team.get_untracked(), hash.get());
-        let to = match hash.trim_start_matches('#') {
-            _ if !section.with(String::is_empty) => return,
-            subject @ ("merging" | "labels" | "practices" | "devices") => links::team_settings(&team, subject),
-            "invite" => format!("{}?{DIALOG_PARAMETER}=invite", links::people(&team)),
-            place if place.starts_with("group") => format!("{}#{place}", links::groups(&team)),
-            _ => return,
-        };
-        navigate(&to, NavigateOptions { replace: true, ..NavigateOptions::default() });
+        let hash = hash.get();
+        let anchor = hash.trim_start_matches('#');
+        if section.with(String::is_empty) && anchor.starts_with("group-") {
+            let to = format!("{}#{anchor}", links::groups(&team.get_untracked()));
+            navigate(&to, NavigateOptions { replace: true, ..NavigateOptions::default() });
+        }
     });
 }

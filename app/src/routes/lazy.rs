@@ -71,7 +71,6 @@ parts! {
         REMOVE_SAMPLE: remove_sample, preload_remove_sample => pages::operating::remove_sample::RemoveSampleRoute,
         TEAM_SETTINGS: team_settings, preload_team_settings => pages::people::team_settings::TeamSettings,
         TEMPLATE: template, preload_template => pages::people::team_settings::TemplateRoute,
-        FORMER_INTEGRATIONS: former_integrations, preload_former_integrations => pages::people::team_settings::FormerIntegrations,
         SETTINGS: account_settings, preload_account_settings => pages::people::settings::Settings,
         PEOPLE: people, preload_people => pages::people::People,
         OPERATOR: operator, preload_operator => pages::operating::operator::OperatorRoute,

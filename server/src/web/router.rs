@@ -13,7 +13,7 @@ use tower_http::trace::TraceLayer;
 use super::state::AppState;
 use super::{
     assets, body, closed, company_sign_in, error, export, health, help, hooks, mcp, offline, page_build, pages, pictures, request_context,
-    rest, rpc, security, session, shared, sockets, trace, turns, unsubscribe, writes,
+    rest, rpc, security, sent_links, session, shared, sockets, trace, turns, unsubscribe, writes,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
@@ -74,6 +74,7 @@ pub fn router(state: AppState) -> Router {
         .merge(assets::routes(&state.site))
         .merge(help::routes())
         .merge(offline::routes())
+        .merge(sent_links::routes())
         .merge(health::routes())
         .layer(
             ServiceBuilder::new()

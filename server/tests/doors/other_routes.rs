@@ -26,6 +26,8 @@ pub fn rows() -> Vec<Row> {
         get_route("/teams/{team}/attachments/{id}", Read, "shows Kestrel paper", |ids| {
             format!("/teams/{}/attachments/{}", ids.slug, ids.merged)
         }),
+        // It only redirects, whether the team exists or not.
+        get_route("/teams/{team}/integrations", Public, "status 308", |ids| format!("/teams/{}/integrations", ids.slug)),
         // An empty body is not a valid picture.
         Row::new("/teams/{team}/pictures", Discuss, "invalid picture", |ids| TestRequest {
             method: Method::POST,

@@ -54,10 +54,6 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/settings/templates/{template}", Read, "shows Request for comments", |ids| {
             format!("/teams/{}/settings/templates/rfc", ids.slug)
         }),
-        page("/teams/{team}/integrations", Read, "sent to /teams/payments/settings/integrations", |ids| {
-            format!("/teams/{}/integrations", ids.slug)
-        }),
-        page("/teams/{team}/settings", Read, "sent to /teams/payments/settings/reviews", |ids| format!("/teams/{}/settings", ids.slug)),
         page("/teams/{team}/settings/{section}", Read, "shows Time zone", |ids| format!("/teams/{}/settings/general", ids.slug)),
         page("/teams/{team}/settings/{section}", Read, "shows Decision record", |ids| format!("/teams/{}/settings/reviews", ids.slug)),
         page("/teams/{team}/settings/{section}", Read, "shows Who can read", |ids| format!("/teams/{}/settings/access", ids.slug)),

@@ -1,10 +1,10 @@
-//! A team's settings: their earlier addresses, and what their rows send.
+//! A team's settings: the addresses that messages have named, and what their rows send.
 
 use model::role::Role;
-use reqwest::Method;
 use sqlx::PgPool;
+use url::Url;
 
-use crate::common::{Person, Server, TestResponse};
+use crate::common::{Person, Server};
 
 async fn with_admin(db: PgPool) -> (Server, Person) {
     let server = Server::start(db).await;
@@ -13,23 +13,14 @@ async fn with_admin(db: PgPool) -> (Server, Person) {
 }
 
 #[testkit::test]
-async fn every_earlier_address_leads_to_its_group(db: PgPool) {
-    let (_server, ada) = with_admin(db).await;
-    for (old, new, group) in [
-        ("settings", "reviews", "merging"),
-        ("settings/labels?a=1", "reviews?a=1#labels", "labels"),
-        ("settings/practices", "reviews#templates", "templates"),
-        ("settings/templates", "reviews#templates", "templates"),
-        ("settings/devices", "access#devices", "devices"),
-        ("settings/time-zone", "general#time-zone", "time-zone"),
-        ("settings/archive", "general#designs", "designs"),
-        ("settings/pictures", "general#pictures", "pictures"),
-        ("integrations?a=1", "integrations?a=1", "integrations"),
-    ] {
-        let request = ada.browser.request(Method::GET, &format!("/teams/payments/{old}")).header("accept", "text/html");
-        let (answer, new) = (TestResponse::send(request).await, format!("/teams/payments/settings/{new}"));
-        assert_eq!((answer.status, answer.header("location")), (302, new.as_str()), "{old}");
-        assert!(ada.browser.get(&new).await.text.contains(&format!(r#"id="{group}""#)), "{new}");
+async fn the_links_to_settings_in_the_messages_of_every_release_still_open(db: PgPool) {
+    let (server, ada) = with_admin(db).await;
+    let sent = "/teams/payments/integrations";
+    let redirect = ada.browser.get(sent).await;
+    let target = Url::parse(&format!("{}{sent}", server.url)).unwrap().join(redirect.header("location")).unwrap();
+    assert_eq!((redirect.status, target.path()), (308, "/teams/payments/settings/integrations"));
+    for path in [target.path(), "/teams/payments/settings/access", "/settings", "/settings/notifications"] {
+        assert_eq!(ada.browser.get(path).await.status, 200, "{path}");
     }
     assert_eq!(ada.browser.get("/teams/payments/settings/nothing").await.status, 404);
 }

@@ -10,7 +10,7 @@ use crate::backend;
 use crate::components::{Avatar, Icon};
 
 /// The team's pages on which the user is always themselves.
-const OWN_PAGES: [&str; 4] = ["settings", "people", "integrations", "remove-sample"];
+const OWN_PAGES: [&str; 3] = ["settings", "people", "remove-sample"];
 
 /// Shows nothing to anybody but the loader, and nothing outside the sample team.
 pub fn sample_strip(me: &Me) -> Option<impl IntoView + use<>> {

@@ -15,8 +15,6 @@ mod tokens;
 
 use leptos::prelude::*;
 use leptos_meta::Title;
-use leptos_router::NavigateOptions;
-use leptos_router::hooks::{use_location, use_navigate};
 use model::error::AppError;
 
 use crate::components::{ErrorView, SettingsFrame, SettingsSection};
@@ -28,28 +26,14 @@ struct Section {
     slug: &'static str,
     name: &'static str,
     about: &'static str,
-    /// Links to `/settings#ANCHOR` lead here.
-    anchors: &'static [&'static str],
     view: fn() -> AnyView,
 }
 
 static SECTIONS: [Section; 4] = [
-    Section { slug: "", name: "Profile", about: "Name, address, theme, this device", anchors: &[], view: profile::section },
-    Section {
-        slug: "notifications",
-        name: "Notifications",
-        about: "E-mail, direct messages",
-        anchors: &["mail", "chat"],
-        view: notifications::section,
-    },
-    Section {
-        slug: "security",
-        name: "Security",
-        about: "Password, passkeys, sign-ins",
-        anchors: &["password", "passkeys", "providers", "sessions", "events"],
-        view: security::section,
-    },
-    Section { slug: "tokens", name: "Tokens", about: "For scripts, pipelines and agents", anchors: &["tokens"], view: tokens::section },
+    Section { slug: "", name: "Profile", about: "Name, address, theme, this device", view: profile::section },
+    Section { slug: "notifications", name: "Notifications", about: "E-mail, direct messages", view: notifications::section },
+    Section { slug: "security", name: "Security", about: "Password, passkeys, sign-ins", view: security::section },
+    Section { slug: "tokens", name: "Tokens", about: "For scripts, pipelines and agents", view: tokens::section },
 ];
 
 impl Section {
@@ -62,7 +46,6 @@ impl Section {
 #[component]
 pub fn Settings() -> impl IntoView {
     let slug = text_param("section");
-    redirect_anchors();
     let section = move || slug.with(|slug| SECTIONS.iter().find(|section| section.slug == slug.as_str()));
     let current = Signal::derive(move || section().map_or("", |section| section.name));
     let content = move || match section() {
@@ -77,16 +60,4 @@ pub fn Settings() -> impl IntoView {
             <SettingsFrame label="Account settings" sections current>{content}</SettingsFrame>
         </PageFrame>
     }
-}
-
-/// Takes a link to an anchor of `/settings` to the anchor's section. Only the browser sees the anchor.
-fn redirect_anchors() {
-    let (location, navigate) = (use_location(), use_navigate());
-    Effect::new(move || {
-        let hash = location.hash.get();
-        let section = SECTIONS.iter().find(|section| section.anchors.contains(&hash.trim_start_matches('#')));
-        if let Some(section) = section.filter(|_| location.pathname.get() == "/settings") {
-            navigate(&format!("{}{hash}", section.href()), NavigateOptions { replace: true, ..NavigateOptions::default() });
-        }
-    });
 }

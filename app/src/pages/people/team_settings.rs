@@ -7,7 +7,6 @@ mod group;
 mod labels;
 mod life;
 mod merging;
-mod moved;
 mod pictures;
 mod template_editor;
 mod templates;
@@ -45,24 +44,13 @@ enum Section {
         list: Connections,
         is_sample: bool,
     },
-    /// An earlier address, with the section and the group that it leads to.
-    Moved(String),
 }
 
 #[component]
 pub fn TeamSettings() -> impl IntoView {
-    settings_page(text_param("section").into())
-}
-
-/// The earlier address of Integrations, which e-mails have named.
-#[component]
-pub fn FormerIntegrations() -> impl IntoView {
-    settings_page(Signal::stored(moved::FORMER_INTEGRATIONS.to_owned()))
-}
-
-fn settings_page(section: Signal<String>) -> AnyView {
+    let (slug, section) = (text_param("team"), text_param("section"));
     // `page` counts the changes that affect every group, such as archiving.
-    let (slug, page, hash) = (text_param("team"), Prompt::default(), use_location().hash);
+    let (page, hash) = (Prompt::default(), use_location().hash);
     let from = page_resource(move || (slug.get(), section.get(), page.changes()), |(slug, section, _)| load(slug, section));
     let render = move |(team, section): (Team, Section)| {
         let current = match &section {
@@ -70,7 +58,6 @@ fn settings_page(section: Signal<String>) -> AnyView {
             Section::Reviews(..) => "Reviews",
             Section::Access(_) => "Access",
             Section::Integrations { .. } => "Integrations",
-            Section::Moved(place) => return moved::redirect(&team.slug, place),
         };
         // The router looks for the anchor before the groups have arrived. On a page from the server, the browser has found it.
         let is_followed = !is_hydrating() && untrack(|| page.changes()) == 0;
@@ -85,7 +72,7 @@ fn settings_page(section: Signal<String>) -> AnyView {
         let groups = move || untrack(|| (view! { <Title text=title.clone()/> }, groups(&shown, section.clone(), page)));
         frame(&team, current, groups.into_any())
     };
-    view! { <TeamFrame tab=TeamTab::Settings><ResourceView from render/></TeamFrame> }.into_any()
+    view! { <TeamFrame tab=TeamTab::Settings><ResourceView from render/></TeamFrame> }
 }
 
 async fn load(slug: String, section: String) -> Result<(Team, Section)> {
@@ -100,7 +87,7 @@ async fn load(slug: String, section: String) -> Result<(Team, Section)> {
             let is_sample = sample.is_some_and(|sample| sample.team == team.slug);
             Section::Integrations { list: backend::call(ListConnections { team: slug() }).await?, is_sample }
         }
-        other => Section::Moved(moved::new_place(other).ok_or_else(|| AppError::NotFound("There are no such settings.".into()))?.into()),
+        _ => return Err(AppError::NotFound("There are no such settings.".into())),
     };
     Ok((team, section))
 }
@@ -124,7 +111,6 @@ fn groups(team: &Team, section: Section, page: Prompt) -> AnyView {
         }
         Section::Access(hidden) => access::groups(team, hidden),
         Section::Integrations { list, is_sample } => integrations(team.slug.clone(), list, is_sample),
-        Section::Moved(_) => ().into_any(),
     }
 }
 
