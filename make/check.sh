@@ -14,6 +14,7 @@ own=$(comm -13 <(grep ^checksum Cargo.lock | sort) <(grep ^checksum fuzz/Cargo.l
 
 bash make/lint.sh
 node make/checks/layers.mjs
+node make/checks/operations.mjs
 (cd app/editor && npm run --silent check)
 (cd end2end && npm run --silent check)
 

@@ -43,7 +43,7 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
     if (texts.length === 0) continue;
     // Only links between pages need every path.
     const paths = (texts.some(({ text }) => /\[\[|notion\./.test(text)) ? entries : batch).map(({ path }) => path);
-    const answers = await call(work, "describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })), paths });
+    const answers = await call(work, "archives/describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })), paths });
     for (const [at, { file }] of texts.entries()) {
       const { converted, ...facts } = answers[at]!;
       file.facts = facts;
@@ -51,7 +51,7 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
     }
   }
   work.progress("Looking for designs", 0, 0);
-  const answer = await call(work, "plan", { entries: described });
+  const answer = await call(work, "archives/plan", { entries: described });
   const rows = answer.rows.map(({ path, ...row }) => {
     const isMarkdown = warnings.has(path) && !/\.ya?ml$/i.test(path);
     const planned = { ...row, path, warnings: [...(warnings.get(path) ?? []), ...row.warnings] };

@@ -55,7 +55,7 @@ export class Importer {
   /** Otherwise the next import or `quorum sync` would make designs of the files that were unticked. */
   async #rememberSkips(work: Work): Promise<void> {
     const unticked = this.plan.rows.filter(({ planned, isIncluded }) => planned.action === "create" && !isIncluded);
-    if (unticked.length > 0) await call(work, "remember", { skipped: unticked.map(({ planned }) => planned.path) });
+    if (unticked.length > 0) await call(work, "archives/remember", { skipped: unticked.map(({ planned }) => planned.path) });
   }
 
   async #send(row: Row, work: Work): Promise<Outcome> {
@@ -63,7 +63,7 @@ export class Importer {
     const parent = this.#rows.get(row.planned.parent ?? "");
     if (row.action === "keep" && parent?.action === "create" && !this.#sent.has(parent))
       throw new Unreadable("The design that it belongs to was not imported.");
-    if (moved) await call(work, "move", { number: number!, path });
+    if (moved) await call(work, "archives/move", { number: number!, path });
     const outcome: Outcome = { number, proposal: null, warnings: [] };
     if (row.action === "same") return outcome;
     const content = await this.#content(row, outcome.warnings, work);
@@ -72,10 +72,10 @@ export class Importer {
       return { ...outcome, number: made.number, warnings: [...outcome.warnings, ...made.warnings] };
     }
     if (row.action === "keep") {
-      await call(work, "keep", { path, ...content, parent: row.planned.parent });
+      await call(work, "archives/keep", { path, ...content, parent: row.planned.parent });
       return outcome;
     }
-    const { proposal, conflicts } = await call(work, "update", {
+    const { proposal, conflicts } = await call(work, "archives/update", {
       number: number!,
       ...content,
       authors: [],
@@ -91,7 +91,7 @@ export class Importer {
     const asWritten =
       fields.state === state ? { status, successor } : { status: "", successor: fields.state === "superseded" ? successor : null };
     try {
-      return await call(work, "import", { path, name, repository, ...content, ...fields, ...asWritten });
+      return await call(work, "archives/import", { path, name, repository, ...content, ...fields, ...asWritten });
     } catch (error) {
       if (!(error instanceof RpcError) || error.answer?.code !== "path-taken") throw error;
       // An earlier try came through but its answer was lost, and a plan says which number it got.
@@ -118,7 +118,7 @@ export class Importer {
     for (const { address, path } of missingAttachments(planned)) {
       try {
         const content = toBase64(await readUpTo(this.plan.files.get(path)!, MAX_FILE_MB));
-        await call(work, "attach", { parent: planned.path, address, path, content });
+        await call(work, "archives/attach", { parent: planned.path, address, path, content });
       } catch (error) {
         if (work.signal.aborted || isPassing(error)) throw error;
         warnings.push(`The linked file ${path} was not imported. ${sentenceFor(error)}`);

@@ -9,16 +9,13 @@ const DEFAULT_WAIT_SECONDS = 5;
 /** Nobody watches a longer wait, so the import stops and says when to continue. */
 const MAX_WAIT_SECONDS = 120;
 
-/** The names of the operations below `archives/`. */
-type Step<Address = Operation> = Address extends `archives/${infer Name}` ? Name : never;
-
 /** Calls an operation on the team's archive, and waits out rate limits. */
-export function call<Name extends Step>(
+export function call<Name extends Operation & `archives/${string}`>(
   work: Work,
   name: Name,
-  params: Omit<Input<`archives/${Name}`>, "team">,
-): Promise<Output<`archives/${Name}`>> {
-  return patiently(work, () => rpc(`archives/${name}`, { team: work.team, ...params } as Input<`archives/${Name}`>, work.signal));
+  params: Omit<Input<Name>, "team">,
+): Promise<Output<Name>> {
+  return patiently(work, () => rpc(name, { team: work.team, ...params } as Input<Name>, work.signal));
 }
 
 /** Uploads a picture with its exact pixels and returns its address. Fails as `call` does. */

@@ -57,6 +57,6 @@ async function decode(bytes: Uint8Array, work: Work): Promise<DecodedFile> {
     return { text: new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes), warning: null };
   } catch {
     if (bytes.length > MAX_FILE_MB * 1024 ** 2) throw new Unreadable(`A file over ${MAX_FILE_MB} MB must be in UTF-8. Save it as UTF-8.`);
-    return call(work, "decode", { content: toBase64(bytes) });
+    return call(work, "archives/decode", { content: toBase64(bytes) });
   }
 }
