@@ -34,6 +34,7 @@ pub use gate::more::RowMore;
 pub use gate::panel::{GatePanel, RequirementRow, gate_headline, override_note};
 pub use gate::policy_form::PolicyForm;
 pub use gate::question_row::QuestionRow;
+pub use lists::incomplete::IncompleteNotice;
 pub use lists::live_rows::LiveRows;
 pub use lists::query::{QueryLink, with_param};
 pub use lists::row::{Row, RowTime, Rows, author_mark};

@@ -45,6 +45,19 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await expect(page.getByRole('region', { name: 'Reviews' }).getByText(SUMMARY)).toBeInViewport()
 })
 
+test('a search that stops at a limit says so, in the list and in the palette', { tag: '@main' }, async ({ team }) => {
+  const { page } = await team.signInAs('Ann')
+  const words = Array.from({ length: 25 }, (_, number) => `w${number}`).join(' ')
+  const message = 'The last words of this search were left out. Use fewer words.'
+  await page.goto(`/teams/${team.slug}?q=${words}`)
+  await hydrated(page)
+  await expect(page.locator('.incomplete')).toHaveText(message)
+
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('combobox', { name: /^Search designs/ }).fill(words)
+  await expect(page.getByRole('dialog').getByText(message)).toBeVisible()
+})
+
 test('a draft meets what was decided before, but nothing changes under the pointer', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)

@@ -58,8 +58,6 @@ begin
     values (gen_random_uuid(), proposal, 1, reviewer, 'approve', left(sections[1], 200), now());
     insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
     values (design, 1, title, text, hash, '[]', state, state, now());
-    insert into search_sections (design, ordinal, team, heading, body)
-    select design, nth - 1, team, 'Section', body from unnest(sections) with ordinality as section (body, nth);
     insert into threads (id, team, design, proposal, kind, quote, quote_before, quote_after, created_by, created_at)
     values (thread, team, design, proposal, 'question', '', '', '', reviewer, now());
     insert into comments (id, thread, author, body, created_at)

@@ -51,13 +51,19 @@ impl Api {
         };
         filter.state = Some("proposed".into());
         let (mut found, mut pages) = (Vec::<Value>::new(), 1);
+        let mut incomplete = None;
         loop {
             let page = self.find_page(team, words, &filter).await?;
             let mut answer = json!(page);
             let items = page.items.iter().zip(answer["items"].as_array().into_iter().flatten());
             found.extend(items.filter(|(design, _)| listed_state(design) == wanted).map(|(_, item)| item.clone()));
+            // What an earlier page has missed stays missing.
+            incomplete = incomplete.or_else(|| answer.get("incomplete").cloned());
             if page.next.is_none() || found.len() >= ENOUGH_CLOSED || pages == MAX_PAGES {
                 (answer["items"], answer["total"]) = (json!(found), Value::Null);
+                if let Some(incomplete) = incomplete {
+                    answer["incomplete"] = incomplete;
+                }
                 return serde_json::from_value(answer).map_err(|_| unexpected());
             }
             (filter.after, pages) = (page.next.clone(), pages + 1);

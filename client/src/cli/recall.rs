@@ -25,7 +25,7 @@ pub async fn decision(connection: &Connection, Named { subject }: Named) -> Resu
 pub async fn related(connection: &Connection, Named { subject }: Named) -> Result<Output> {
     let Subject { api, place, part, .. } = Subject::find(connection, &subject).await?;
     let designs = api.related_designs(&place, part).await?;
-    Ok(Output::new(report::search::related(&designs.items), &designs))
+    Ok(Output::new(report::search::related(&designs), &designs))
 }
 
 #[derive(Args, Debug)]

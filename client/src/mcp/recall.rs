@@ -37,7 +37,8 @@ pub async fn decision(api: &Api, Named { name }: Named) -> Result<String> {
 
 pub async fn related(api: &Api, Named { name }: Named) -> Result<String> {
     let name = parse_name(&name)?;
-    Ok(report::search::related(&api.related_designs(&api.place(&name).await?, name.part).await?.items))
+    let designs = api.related_designs(&api.place(&name).await?, name.part).await?;
+    Ok(report::search::related(&designs))
 }
 
 #[derive(Deserialize)]

@@ -1,7 +1,7 @@
 //! Lists of designs.
 
 use api::designs::answers::{CorrectedWord, DesignItem, DesignList};
-use api::search::RelatedItem;
+use api::search::{RelatedItem, RelatedList};
 use api::standing::brief::StandingItem;
 use model::sentence::{strip_tags, truncate_quote};
 
@@ -12,13 +12,14 @@ const MAX_DECISION_CHARS: usize = 300;
 
 const NONE_FOUND: &str = "No similar decided design was found. Only words are compared, so also search for the subject in other terms.";
 
-pub fn designs(DesignList { items, next, corrections, .. }: &DesignList) -> String {
+pub fn designs(DesignList { items, next, corrections, incomplete, .. }: &DesignList) -> String {
     let correction = |CorrectedWord { typed, used }: &CorrectedWord| {
         format!("Searched for “{used}” instead of “{typed}”. To search for what you typed, use the option `exact`.")
     };
-    let empty = (items.is_empty() && next.is_none()).then(|| "No design matches.".to_owned());
+    let warning = incomplete.as_ref().map(|incomplete| incomplete.message.clone());
+    let empty = (items.is_empty() && next.is_none() && warning.is_none()).then(|| "No design matches.".to_owned());
     let more = next.as_ref().map(|next| format!("There are more, after {next}"));
-    let lines = corrections.iter().flatten().map(correction).chain(items.iter().map(design)).chain(empty).chain(more);
+    let lines = corrections.iter().flatten().map(correction).chain(items.iter().map(design)).chain(empty).chain(warning).chain(more);
     lines.collect::<Vec<_>>().join("\n")
 }
 
@@ -39,14 +40,15 @@ fn design(design: &DesignItem) -> String {
         .join("\n")
 }
 
-pub fn related(designs: &[RelatedItem]) -> String {
+pub fn related(RelatedList { items, incomplete }: &RelatedList) -> String {
     let row = |design: &RelatedItem| {
         [format!("- D-{} “{}” ({})", design.number, design.title, state_word(&design.state, design.closed_as.as_deref(), false))]
             .into_iter()
             .chain(lead(&design.standing, design.today.as_deref()))
             .chain(decided(&design.decision))
     };
-    let rows: Vec<String> = designs.iter().flat_map(row).collect();
+    let warning = incomplete.as_ref().map(|incomplete| incomplete.message.clone());
+    let rows: Vec<String> = items.iter().flat_map(row).chain(warning).collect();
     if rows.is_empty() { NONE_FOUND.into() } else { rows.join("\n") }
 }
 

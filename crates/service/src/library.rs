@@ -14,6 +14,5 @@ pub(crate) mod pictures;
 pub(crate) mod ranking;
 pub(crate) mod readers;
 pub(crate) mod references;
-pub(crate) mod search;
 pub(crate) mod sharing;
 pub(crate) mod templates;

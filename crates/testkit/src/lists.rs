@@ -25,7 +25,7 @@ pub async fn list_designs(service: &Service, who: &Caller, team: &str, filter: D
         after,
     };
     match service.call(who, request).await? {
-        DesignListing::Listed(page) => Ok(page),
+        DesignListing::Listed(page) | DesignListing::Matched(page, _) => Ok(page),
         DesignListing::Ranked(_) => panic!("only a query is ranked"),
     }
 }

@@ -2,6 +2,7 @@
 
 use std::io::Read;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use model::decision::{Decision, Decisions, Fate};
 use model::practice::{AnswerChoice, Checklist};
@@ -149,6 +150,7 @@ async fn serve_facts(url: &str, facts: &Facts) -> (Running, Browser) {
         let found = board.reviews.iter().find(|review| review.by.name == vote.name);
         assert_eq!(found.map(|review| (review.verdict, &review.summary)), Some((vote.verdict, &vote.summary)), "{vote:?}");
     }
+    wait_until_indexed(url).await;
     for comment in &facts.comments {
         let threads: Vec<Thread> = browser.rpc("threads/list", &[("proposal", &comment.proposal)]).await.json();
         assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
@@ -186,6 +188,21 @@ async fn assert_keeps_checklist(browser: &Browser, proposal: &str) {
     assert_eq!(asked, [("Q601", None, false), ("1f", Some(AnswerChoice::NotMet), true)]);
 }
 
+/// The server indexes every design and every remark by itself.
+async fn wait_until_indexed(url: &str) {
+    let db = PgPool::connect(url).await.expect("a connection");
+    let is_behind = "select exists (select from search_queue)
+        or exists (select from designs where id not in (select design from search_texts where first_sentence is not null))
+        or exists (select from remarks where id not in (select source from search_remarks))";
+    let indexed = async {
+        while sqlx::query_scalar::<_, bool>(is_behind).fetch_one(&db).await.expect("an answer") {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_mins(1), indexed).await.expect("the index is complete");
+    db.close().await;
+}
+
 /// Searches the teams for a comment, and expects a link to its thread.
 async fn assert_found(url: &str, facts: &Facts, comment: &Comment, threads: &[Thread]) {
     let thread = threads.iter().find(|thread| thread.comments.iter().any(|found| found.body == comment.body)).expect("its thread");
@@ -196,6 +213,7 @@ async fn assert_found(url: &str, facts: &Facts, comment: &Comment, threads: &[Th
         let words: String = url::form_urlencoded::byte_serialize(comment.body.as_bytes()).collect();
         let search = Browser::new(url, url).request_without_origin(Method::GET, &format!("{path}?search={words}")).bearer_auth(token);
         let page: serde_json::Value = TestResponse::send(search).await.json();
+        assert_eq!(page.get("incomplete"), None);
         let hits = page["items"].as_array().expect("designs").iter().flat_map(|design| design["hits"].as_array().expect("hits"));
         links.extend(hits.map(|hit| hit["link"].as_str().expect("a link").to_owned()));
     }

@@ -146,3 +146,29 @@ async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     let none = ask(&world, &laptop, ("related", json!({ "name": "D-2" })), &["related", "D-2"]).await;
     assert_in_order(&none, &["No similar decided design was found.", "search", "in other terms"]);
 }
+
+#[testkit::test(slow)]
+async fn a_search_of_an_unfinished_index_never_says_that_nothing_matches(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    world.create_design(TEXT).await;
+    let (_, plants) = world.create_design("# Office plants\n\nWater the ferns on Monday.\n").await;
+    // It holds the lock of an indexer that is busy with D-1.
+    let mut indexer = world.server.db.begin().await.unwrap();
+    let claim = "select pg_advisory_xact_lock(68, hashtext(id::text)) from designs where number = 1";
+    sqlx::query(claim).execute(&mut *indexer).await.unwrap();
+    sqlx::query("delete from search_texts where number = 1").execute(&world.server.db).await.unwrap();
+
+    let message = "1 design is still being indexed, so results may be missing. Try again shortly.";
+    for path in ["/teams/payments/designs?search=expiry", "/teams/payments/designs?query=expiry", &format!("/proposals/{plants}/related")] {
+        let answer: Value = world.reader.get(path).await.json();
+        assert_eq!((&answer["items"], &answer["incomplete"]), (&json!([]), &json!({ "reason": "indexing", "message": message })), "{path}");
+    }
+    assert_eq!(ask(&world, &laptop, ("find", json!({ "query": "expiry" })), &["search", "expiry"]).await, message);
+    assert_eq!(ask(&world, &laptop, ("related", json!({ "name": "D-2" })), &["related", "D-2"]).await, message);
+    assert_eq!(laptop.run(0, &["search", "expiry", "--every-word", "--state", "rejected"]).await.trim_end(), message);
+
+    indexer.rollback().await.unwrap();
+    let answer: Value = world.reader.get("/teams/payments/designs?search=expiry").await.json();
+    assert_eq!((&answer["items"][0]["number"], answer.get("incomplete")), (&json!(1), None));
+}

@@ -11,7 +11,9 @@ use model::decision_log::{DecisionFilter, DecisionList};
 use self::chart::weekly_chart;
 use self::row::decision_row;
 use crate::backend;
-use crate::components::{EmptyState, Pagination, QueryLink, ResourceView, Rows, SearchField, ShowMore, page_resource, with_param};
+use crate::components::{
+    EmptyState, IncompleteNotice, Pagination, QueryLink, ResourceView, Rows, SearchField, ShowMore, page_resource, with_param,
+};
 use crate::pages::frame::{PageFrame, TeamFrame, TeamTab};
 use crate::pages::links;
 use crate::pages::params::text_param;
@@ -44,7 +46,10 @@ fn Decisions(team: Option<Memo<String>>) -> impl IntoView {
     });
     // It outlives the list, so that the table stays open during a search.
     let is_table_open = RwSignal::new(false);
-    let render = move |(request, list): (Request, DecisionList)| view! { <Listing request list is_table_open/> }.into_any();
+    let render = move |(request, list): (Request, DecisionList)| {
+        let notice = list.incomplete.clone().map(|incomplete| view! { <IncompleteNotice incomplete/> });
+        view! { {notice} <Listing request list is_table_open/> }.into_any()
+    };
     view! {
         <div class="decision-log">
             <search class="finder">
@@ -64,7 +69,7 @@ fn Decisions(team: Option<Memo<String>>) -> impl IntoView {
 
 #[component]
 fn Listing(request: Request, list: DecisionList, is_table_open: RwSignal<bool>) -> impl IntoView {
-    let DecisionList { page, total, chart } = list;
+    let DecisionList { page, total, chart, .. } = list;
     if total == 0 {
         return nothing(request);
     }

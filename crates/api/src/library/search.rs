@@ -1,7 +1,7 @@
 //! Ranked search, and the earlier decisions that resemble a proposal.
 
 use model::ids::ProposalId;
-use model::search::{EarlierDecision, SearchResults};
+use model::search::{EarlierDecision, Incomplete, RelatedDesigns, SearchResults};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -27,7 +27,7 @@ operations! {
         /// The proposal's id
         #[schema(value_type = Uuid)]
         proposal: ProposalId,
-    } -> Vec<EarlierDecision>, rpc: "/rpc/search/related", continue_as: true, rest: {
+    } -> RelatedDesigns, rpc: "/rpc/search/related", continue_as: true, rest: {
         route: Get("/proposals/{id}/related"), id: "list_related_designs", tag: "proposals",
         summary: "List up to five decided designs that resemble a proposal, rejected ones too.",
         answer: Answer::json::<Self, RelatedList>(200, "The designs, each with its decision"),
@@ -39,11 +39,29 @@ operations! {
 pub struct RelatedList {
     /// Most alike first. Empty without a good match.
     pub items: Vec<RelatedItem>,
+    /// Only if designs may be missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub incomplete: Option<IncompleteSearch>,
 }
 
-impl From<Vec<EarlierDecision>> for RelatedList {
-    fn from(designs: Vec<EarlierDecision>) -> Self {
-        Self { items: all(designs) }
+impl From<RelatedDesigns> for RelatedList {
+    fn from(RelatedDesigns { items, incomplete }: RelatedDesigns) -> Self {
+        Self { items: all(items), incomplete: incomplete.map(Into::into) }
+    }
+}
+
+/// Why a search may have missed designs.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct IncompleteSearch {
+    #[schema(value_type = enums::IncompleteReasons, inline)]
+    pub reason: String,
+    /// Says in plain words what happened, and what to do.
+    pub message: String,
+}
+
+impl From<Incomplete> for IncompleteSearch {
+    fn from(Incomplete { reason, message }: Incomplete) -> Self {
+        Self { reason: reason.as_str().into(), message }
     }
 }
 

@@ -107,8 +107,6 @@ pub async fn set_decision_aside(db: &mut Writer, team: TeamId, design: DesignId,
         "
         with moved as (
             delete from decisions where design = $2 and version = 1 and imported is not null returning proposal, recorded
-        ), unindexed as (
-            delete from search_passages where proposal = (select proposal from moved)
         ), unsent as (
             delete from revisions where proposal = (select proposal from moved)
         ), sent as (

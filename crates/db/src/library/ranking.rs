@@ -1,4 +1,4 @@
-//! The index of ranked search and of related designs. `migrations/0068_ranking.sql` describes its tables.
+//! The index of all searches and of related designs. `migrations/0068_ranking.sql` describes its tables.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +9,7 @@ mod sources;
 mod store;
 
 pub use lookup::{IndexPart, Posting, StemRange, TeamIndex, find_team_index, list_postings};
-pub use queue::{Claim, DueDesign, claim, enqueue, list_due, list_due_among, list_queued_texts, lock_unindexed};
+pub use queue::{Claim, DueDesign, claim, count_unindexed_imports, list_due, list_due_among};
 pub use shown::{DecisionLine, IndexedDesign, IndexedRemark, list_decision_lines, list_designs, list_remarks};
 pub use sources::{
     DecisionSource, DesignSource, DraftSource, ProposalSource, RemarkSource, find_design, find_draft, list_decisions, list_new_remarks,
@@ -21,7 +21,11 @@ pub use store::{DesignEntry, Term, delete_changed_remarks, insert_remark, upsert
 #[derive(Debug, Serialize, Deserialize)]
 pub struct IndexedText {
     pub place: TextPlace,
+    /// Without the lines that an earlier text of the design has.
     pub lines: String,
+    /// All lines of the newest open proposal, if it follows an accepted text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub all_lines: Option<String>,
 }
 
 /// Where a text can be read. The serde names are stored.

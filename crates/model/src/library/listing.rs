@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::design::DesignFilter;
-use super::search::Correction;
+use super::search::{Correction, Incomplete};
 use super::standing::Stage;
 use crate::account::Person;
 use crate::page::Page;
@@ -126,6 +126,7 @@ pub struct Listing {
     /// The number of rows on all pages.
     pub total: u32,
     pub corrections: Vec<Correction>,
+    pub incomplete: Option<Incomplete>,
     /// Those of the designs that the caller can read, sorted.
     pub labels: Vec<String>,
     /// Whether the caller can read any design of the team, archived ones included.

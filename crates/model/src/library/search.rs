@@ -26,7 +26,7 @@ impl HitKind {
     /// Every kind, in the order in which a design's hits are listed.
     pub const ALL: [Self; 4] = [Self::Title, Self::Text, Self::Decision, Self::Thread];
 
-    /// Returns the value used in queries and REST.
+    /// Returns the value used in REST.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Title => "title",
@@ -34,14 +34,6 @@ impl HitKind {
             Self::Decision => "decision",
             Self::Thread => "thread",
         }
-    }
-}
-
-impl std::str::FromStr for HitKind {
-    type Err = String;
-
-    fn from_str(word: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|kind| kind.as_str() == word).ok_or_else(|| format!("“{word}” is not a kind of search hit"))
     }
 }
 
@@ -69,6 +61,50 @@ pub struct SearchResults {
     pub corrections: Vec<Correction>,
     /// An opaque cursor to pass as `after`; `None` on the last page.
     pub next: Option<String>,
+    pub incomplete: Option<Incomplete>,
+}
+
+/// Why a search may have missed something.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Incomplete {
+    pub reason: IncompleteReason,
+    /// Says what happened, and what to do.
+    pub message: String,
+}
+
+impl Incomplete {
+    /// Takes the number of designs that wait to be indexed, and returns `None` if there are none.
+    pub fn indexing(designs: usize) -> Option<Self> {
+        let waiting = if designs == 1 { "1 design is".to_owned() } else { format!("{designs} designs are") };
+        let message = format!("{waiting} still being indexed, so results may be missing. Try again shortly.");
+        (designs > 0).then_some(Self { reason: IncompleteReason::Indexing, message })
+    }
+
+    pub fn limit(message: impl Into<String>) -> Self {
+        Self { reason: IncompleteReason::Limit, message: message.into() }
+    }
+}
+
+/// Whether designs wait to be indexed, or the search stopped at a limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum IncompleteReason {
+    Indexing,
+    Limit,
+}
+
+impl IncompleteReason {
+    pub const ALL: [Self; 2] = [Self::Indexing, Self::Limit];
+
+    /// Returns the value used in REST.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Indexing => "indexing",
+            Self::Limit => "limit",
+        }
+    }
 }
 
 /// How many results a team has.
@@ -126,6 +162,13 @@ pub struct FoundComment {
     pub by: Person,
     /// Whether it is the summary of a review.
     pub is_review: bool,
+}
+
+/// The decided designs that resemble a proposal, most alike first.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct RelatedDesigns {
+    pub items: Vec<EarlierDecision>,
+    pub incomplete: Option<Incomplete>,
 }
 
 /// A decided design that resembles a proposal: a row of "Decided before".

@@ -7,6 +7,7 @@ use crate::account::Person;
 use crate::ids::ProposalId;
 use crate::origin::ImportFacts;
 use crate::page::Page;
+use crate::search::Incomplete;
 use crate::standing::{Stage, Standing};
 
 /// What was decided.
@@ -95,6 +96,7 @@ pub struct DecisionList {
     pub total: u32,
     /// It ignores the filter, and is absent from later pages and where there are too few decisions to draw.
     pub chart: Option<DecisionChart>,
+    pub incomplete: Option<Incomplete>,
 }
 
 /// A row of the list of decisions. Each `_html` field is escaped HTML whose only element is `<mark>`.

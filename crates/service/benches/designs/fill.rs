@@ -85,21 +85,18 @@ async fn insert_members(db: &PgPool, team: TeamId) -> Vec<Uuid> {
     people
 }
 
-/// Inserts 250 designs with their sections.
+/// Inserts 250 designs with their texts.
 async fn insert_designs(db: &PgPool, team: TeamId, people: &[Uuid], first: usize, random: &mut StdRng) {
     let (mut ids, mut numbers, mut titles, mut owners) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-    let (mut designs, mut ordinals, mut headings, mut bodies) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut texts = Vec::new();
     for number in first..first + 250 {
         let (id, title) = (fresh_id(), random_text(random, 4));
         ids.push(id);
         numbers.push(i32::try_from(number).expect("a small number") + 1);
         owners.push(people[number % people.len()]);
-        for ordinal in 0..=SECTIONS {
-            designs.push(id);
-            ordinals.push(ordinal);
-            headings.push(if ordinal == 0 { title.clone() } else { random_text(random, 3) });
-            bodies.push(if ordinal == 0 { String::new() } else { random_text(random, WORDS) });
-        }
+        let sections: Vec<String> =
+            (0..SECTIONS).map(|_| format!("## {}\n\n{}", random_text(random, 3), random_text(random, WORDS))).collect();
+        texts.push(sections.join("\n\n"));
         titles.push(title);
     }
     let insert = "insert into designs (id, team, number, title, owner, state, created_at, changed_at, archived_at)
@@ -109,11 +106,9 @@ async fn insert_designs(db: &PgPool, team: TeamId, people: &[Uuid], first: usize
         from unnest($2::uuid[], $3::int[], $4::text[], $5::uuid[]) as made (id, number, title, owner)";
     let made = sqlx::query(insert).bind(team.0).bind(&ids).bind(&numbers).bind(&titles).bind(&owners);
     made.execute(db).await.expect("designs");
-    let insert = "insert into search_sections (design, ordinal, team, heading, body)
-        select design, ordinal, $1, heading, body
-        from unnest($2::uuid[], $3::int[], $4::text[], $5::text[]) as made (design, ordinal, heading, body)";
-    let made = sqlx::query(insert).bind(team.0).bind(&designs).bind(&ordinals).bind(&headings).bind(&bodies);
-    made.execute(db).await.expect("sections");
+    let insert = "insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
+        select id, 1, title, text, '', '[]', '', '', now() from unnest($1::uuid[], $2::text[], $3::text[]) as made (id, title, text)";
+    sqlx::query(insert).bind(&ids).bind(&titles).bind(&texts).execute(db).await.expect("texts");
 }
 
 /// Inserts the proposals, reviewers and threads that the list's rows show.
@@ -149,13 +144,6 @@ async fn insert_outcomes(db: &PgPool) {
          where proposals.state = 'in_review' and designs.number % 20 = 1",
         "insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_by, created_at)
          select id, 1, title, '', '', '[]', '', 0, 0, created_by, now() from proposals where state = 'merged'",
-        // Ranked search reads each design's text from here.
-        "insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
-         select id, 1, title, (
-             select string_agg('## ' || heading || repeat(chr(10), 2) || body, repeat(chr(10), 2) order by ordinal)
-             from search_sections where design = designs.id and ordinal > 0
-         ), '', '[]', '', '', now()
-         from designs",
         "insert into decisions (design, version, proposal, revision, why, votes, gate, risks, merged_at)
          select design, 1, id, 1, '', '[]', '[]', '[]', now() - (hashtext(id::text) & 8388607) * interval '1 second'
          from proposals where state = 'merged'",

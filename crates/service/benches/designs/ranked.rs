@@ -23,7 +23,7 @@ pub async fn build_index(db: &PgPool, service: &Service) {
     let size = "select pg_size_pretty(sum(pg_total_relation_size(name::regclass)))
         from unnest(array['search_postings', 'search_texts', 'search_remarks']) as name";
     let size: String = sqlx::query_scalar(size).fetch_one(db).await.expect("a size");
-    println!("the ranked index of {size} was built in {took:.0?}");
+    println!("the search index of {size} was built in {took:.0?}");
 }
 
 /// Prints the timings, and returns whether all met their targets.
@@ -52,7 +52,7 @@ pub async fn measure(db: &PgPool, caller: &Caller) -> bool {
     let service = new_service(db);
     let import = DesignImport { title: format!("{} {}", word(70), word(900)), markdown: fill::draft().into_bytes(), restricted: false };
     let proposal = service.import_design(caller, SLUG, import).await.expect("a draft").proposal;
-    let related = async || service.call(caller, ListRelatedDesigns { proposal }).await.expect("an answer").len();
+    let related = async || service.call(caller, ListRelatedDesigns { proposal }).await.expect("an answer").items.len();
     within_target & time_query("decided before", LIST_TARGET * 3 / 2, related).await
 }
 

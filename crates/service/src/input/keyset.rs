@@ -24,7 +24,11 @@ pub fn time_cursor(at: OffsetDateTime, id: Uuid) -> String {
 
 /// Decodes a [`time_cursor`].
 pub fn parse_time(cursor: &str) -> Result<(OffsetDateTime, Uuid)> {
-    parse(cursor, |key| OffsetDateTime::from_unix_timestamp_nanos(key.parse::<i128>().ok()?.checked_mul(1000)?).ok())
+    let read = || {
+        let (at, id) = cursor.split_once('.')?;
+        Some((OffsetDateTime::from_unix_timestamp_nanos(at.parse::<i128>().ok()?.checked_mul(1000)?).ok()?, id.parse().ok()?))
+    };
+    read().ok_or_else(invalid_cursor)
 }
 
 /// Encodes a cursor of time and a key of letters, digits, spaces and hyphens.
@@ -43,15 +47,15 @@ pub fn parse_key(cursor: &str) -> Result<(OffsetDateTime, String)> {
     read().ok_or_else(invalid_cursor)
 }
 
-/// Encodes a cursor of rank and id.
-pub fn rank_cursor(rank: f32, id: Uuid) -> String {
-    // The exact bits, so that the rank compares equal to itself.
-    format!("{:x}.{}", rank.to_bits(), id.simple())
+/// Encodes a cursor of a design's rank and number.
+pub fn rank_cursor((rank, number): (i32, i32)) -> String {
+    format!("{rank}.{number}")
 }
 
 /// Decodes a [`rank_cursor`].
-pub fn parse_rank(cursor: &str) -> Result<(f32, Uuid)> {
-    parse(cursor, |key| u32::from_str_radix(key, 16).ok().map(f32::from_bits).filter(|rank| rank.is_finite()))
+pub fn parse_rank(cursor: &str) -> Result<(i32, i32)> {
+    let (rank, number) = cursor.split_once('.').ok_or_else(invalid_cursor)?;
+    Ok((parse_number(rank)?, parse_number(number)?))
 }
 
 /// Encodes a design's place in any order of a team's list.
@@ -74,10 +78,6 @@ pub fn parse_design(cursor: &str) -> Result<SortKey> {
 /// Decodes a cursor that is a number.
 pub fn parse_number(cursor: &str) -> Result<i32> {
     cursor.parse().map_err(|_| invalid_cursor())
-}
-
-fn parse<K>(cursor: &str, key: impl Fn(&str) -> Option<K>) -> Result<(K, Uuid)> {
-    cursor.split_once('.').and_then(|(first, id)| Some((key(first)?, id.parse().ok()?))).ok_or_else(invalid_cursor)
 }
 
 fn invalid_cursor() -> Error {

@@ -2,7 +2,7 @@
 //! queues it for the search's indexer.
 
 use bus::Hint;
-use db::search::IndexSource;
+use db::edited::IndexSource;
 use model::ids::{DesignId, ProposalId};
 use model::references;
 use rooms::RoomError;
@@ -33,12 +33,12 @@ impl Service {
     /// Indexes the edited texts that are due, and returns how many.
     pub async fn index_due_texts(&self) -> Result<usize> {
         let now = self.clock.now();
-        let behind = db::search::list_unindexed(&self.db, now - QUIET_PERIOD, now - MAX_DELAY, BATCH_SIZE).await?;
+        let behind = db::edited::list_unindexed(&self.db, now - QUIET_PERIOD, now - MAX_DELAY, BATCH_SIZE).await?;
         for behind in &behind {
             self.index_design(behind.design).await?;
             // Even if it is not the newest proposal or could not be read, it is skipped until it changes again.
             let mut change = self.change_design_in_job(behind.design).await?;
-            db::search::mark_indexed(&mut change.tx, behind.document, behind.head, now).await?;
+            db::edited::mark_indexed(&mut change.tx, behind.document, behind.head, now).await?;
             change.commit().await?;
         }
         Ok(behind.len())
@@ -47,7 +47,7 @@ impl Service {
     /// Brings the title and backlinks of one design up to date.
     pub(crate) async fn index_design(&self, design: DesignId) -> Result<()> {
         for _ in 0..MAX_ATTEMPTS {
-            let Some(source) = db::search::find_source(&self.db, design).await? else { return Ok(()) };
+            let Some(source) = db::edited::find_source(&self.db, design).await? else { return Ok(()) };
             let Some((text, live)) = self.text_to_index(design, &source).await? else { return Ok(()) };
             if self.index_text(design, &source, text, live).await? {
                 return Ok(());
@@ -85,14 +85,14 @@ impl Service {
         let accepted = if live.is_some() && source.version > 0 { Some(self.accepted_references(design).await?) } else { None };
         // Under the lock, an older text cannot overwrite a newer one.
         let mut change = self.change_design_in_job(design).await?;
-        if db::search::find_source(&mut *change.tx, design).await?.as_ref() != Some(source) {
+        if db::edited::find_source(&mut *change.tx, design).await?.as_ref() != Some(source) {
             return Ok(false);
         }
         if let Some((document, seq)) = live {
-            if db::search::find_indexed_seq(&mut *change.tx, document).await? > seq {
+            if db::edited::find_indexed_seq(&mut *change.tx, document).await? > seq {
                 return Ok(true);
             }
-            db::search::mark_indexed(&mut change.tx, document, seq, self.clock.now()).await?;
+            db::edited::mark_indexed(&mut change.tx, document, seq, self.clock.now()).await?;
         }
         let (accepted, proposed) = match accepted {
             Some(accepted) => (accepted, named),

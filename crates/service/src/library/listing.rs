@@ -96,10 +96,11 @@ impl Service {
             let line = lines.iter().find(|line| line.design == result.design.id.0)?;
             Some(writer.result(result, line))
         });
-        Ok(Listing { corrections: found.corrections, ..listing(Page { items: items.collect(), next: found.next }, found.total) })
+        let page = Page { items: items.collect(), next: found.next };
+        Ok(Listing { corrections: found.corrections, incomplete: found.incomplete, ..listing(page, found.total) })
     }
 }
 
 fn listing(page: Page<ListedRow>, total: u32) -> Listing {
-    Listing { page, total, corrections: Vec::new(), labels: Vec::new(), has_designs: true }
+    Listing { page, total, corrections: Vec::new(), incomplete: None, labels: Vec::new(), has_designs: true }
 }

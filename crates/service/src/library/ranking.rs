@@ -1,4 +1,4 @@
-//! Ranked search, and the earlier decisions that resemble a proposal.
+//! Ranked search, the search for every word (`every_word`), and the earlier decisions that resemble a proposal. All read one index.
 //!
 //! The table `search_postings` says how often each stem is in each design, comment and review summary. A design counts as its title (five
 //! times), its accepted text, the other lines of its unmerged proposals, and its decisions. Triggers queue what changes. A background task
@@ -9,6 +9,7 @@
 //! 3. It drops question words, stems the rest with Snowball's English stemmer, and ranks by BM25 (`score`). Every word also matches as a
 //!    prefix, at half its weight, which helps with unfinished words and other languages.
 //! 4. A hash of each posting's neighbours rules out most designs that lack a phrase. The texts of the others are then read (`reading`).
+//! 5. If a design still waits to be indexed, or the search stopped at a limit, its results say so (`incomplete`).
 //!
 //! `docs/performance.md` says how often the right design is found.
 
@@ -27,6 +28,7 @@ use self::catch_up::Budget;
 use self::matches::Key;
 use self::page::Ranking;
 use self::query::Query;
+use self::shelf::Shelf;
 use crate::input::keyset;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
@@ -35,7 +37,9 @@ mod catch_up;
 mod corrections;
 mod english;
 mod entry;
+mod every_word;
 pub(crate) mod filter;
+mod incomplete;
 mod indexer;
 mod marks;
 mod matches;
@@ -83,6 +87,7 @@ pub(super) struct Selection {
 #[async_trait]
 impl Handle<SearchTeams> for Service {
     async fn handle(&self, caller: &Caller, SearchTeams { teams: slugs, query, exact }: SearchTeams) -> Result<SearchResults> {
+        let left_out = (slugs.len() > MAX_TEAMS).then(incomplete::too_many_teams);
         let mut teams: Vec<(TeamId, String)> = Vec::new();
         for slug in slugs.into_iter().take(MAX_TEAMS) {
             match self.authorize_team(caller, &slug, Permission::Read).await {
@@ -94,7 +99,7 @@ impl Handle<SearchTeams> for Service {
         let filter = &DesignFilter { search: query, ..DesignFilter::default() };
         let search = Search { teams, filter, is_exact: exact, is_by_design: false, page_size: PALETTE_SIZE, selection: None };
         let results = self.search(caller, search).await?;
-        Ok(SearchResults { next: None, ..results })
+        Ok(SearchResults { next: None, incomplete: results.incomplete.or(left_out), ..results })
     }
 }
 
@@ -130,31 +135,31 @@ impl Service {
         let (mut shelves, mut named, mut corrections) = (Vec::new(), Vec::new(), Vec::new());
         let mut budget = if is_by_design { Budget::PROGRAM } else { Budget::PERSON };
         for (place, (team, slug)) in teams.into_iter().enumerate() {
-            let mut readable = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
+            let number = self.find_design_by_name(caller, team, &typed).await?;
+            let mut readable = self.load_shelf(caller, team, &slug, filter, number, &mut budget).await?;
             if let Some(selection) = &selection {
                 readable.designs.iter_mut().for_each(|(number, design)| design.is_wanted &= selection.places.contains_key(number));
             }
-            let number = self.find_design_by_name(caller, team, &typed).await?;
-            let number = number.filter(|number| readable.designs.get(number).is_some_and(|design| design.is_wanted));
-            named.extend(number.map(|number| Key { shelf: place, number, remark: 0 }));
+            named.extend(number.filter(|number| readable.is_wanted(*number)).map(|number| Key { shelf: place, number, remark: 0 }));
             shelves.push(readable);
         }
-        let mut matches = self.look_up(&shelves, &mut query).await?;
+        let mut lookup = self.look_up(&shelves, &mut query).await?;
         // A word that the index lacks while it is being built may well be right.
-        if !is_exact && shelves.iter().all(|shelf| shelf.is_complete) {
-            (typed, corrections) = self.correct(&shelves, &filter.search, &query, &matches).await?;
+        if !is_exact && shelves.iter().all(Shelf::has_every_design) {
+            (typed, corrections) = self.correct(&shelves, &filter.search, &query, &lookup.matches).await?;
         }
         if !corrections.is_empty() {
             query = Query::parse(&typed);
-            matches = self.look_up(&shelves, &mut query).await?;
+            lookup = self.look_up(&shelves, &mut query).await?;
         }
-        let (candidates, weights) = score::rank(&shelves, &query, &matches);
+        let (candidates, weights) = score::rank(&shelves, &query, &lookup.matches);
         let order = selection.filter(|selection| selection.is_ordered).map(|selection| selection.places);
-        let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design, order };
+        let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design, order, has_unread: false };
         let readings = self.confirm_phrases(&mut ranking, end).await?;
         let rows = ranking.rows();
         let items = self.load_rows(caller.account, &ranking, &rows[start.min(rows.len())..end.min(rows.len())], readings).await?;
         let (teams, next) = (ranking.totals(&rows), (end < rows.len().min(MAX_RESULTS)).then(|| end.to_string()));
-        Ok(SearchResults { items, total: teams.iter().map(|team| team.total).sum(), teams, corrections, next })
+        let incomplete = incomplete::of_ranking(&ranking, &lookup, next.is_none() && rows.len() > MAX_RESULTS);
+        Ok(SearchResults { items, total: teams.iter().map(|team| team.total).sum(), teams, corrections, next, incomplete })
     }
 }

@@ -10,4 +10,5 @@ mod skipped_numbers;
 mod upgrade;
 mod upgrade_access;
 mod upgrade_imports;
+mod upgrade_search;
 mod upgrade_values;

@@ -636,6 +636,16 @@ export type IncomingChanges = {
   uncovered: Array<Person>;
 };
 
+/** Why a search may have missed something. */
+export type Incomplete = {
+  reason: IncompleteReason;
+  /** Says what happened, and what to do. */
+  message: string;
+};
+
+/** Whether designs wait to be indexed, or the search stopped at a limit. */
+export type IncompleteReason = "indexing" | "limit";
+
 /** Why a team member cannot review. */
 export type IneligibleReason = "viewer" | "suspended" | "no_reader" | "token" | "machine";
 
@@ -1376,6 +1386,7 @@ export type SearchResults = {
   corrections: Array<Correction>;
   /** An opaque cursor to pass as `after`; `None` on the last page. */
   next: string | null;
+  incomplete: Incomplete | null;
 };
 
 /** Returns the six best results of up to 50 teams, ranked as one library. Skips a team that the caller cannot read. */

@@ -7,8 +7,6 @@ import type { Team } from "../../base/session/teams.ts";
 
 /** Short enough to feel immediate, and long enough that a quickly typed word is one request. It also keeps typing below the limit on searches. */
 const DEBOUNCE_MS = 150;
-/** The server's limit. */
-const MAX_TEAMS = 50;
 /** Each team's recently changed designs cost one request. */
 const MAX_RECENT_TEAMS = 3;
 const TOO_MANY = 429;
@@ -20,9 +18,10 @@ export interface Answer {
   all: readonly PaletteItem[];
   totals: SearchResults["teams"];
   corrections: SearchResults["corrections"];
+  incomplete: SearchResults["incomplete"];
 }
 
-const NOTHING: Answer = { results: [], all: [], totals: [], corrections: [] };
+const NOTHING: Answer = { results: [], all: [], totals: [], corrections: [], incomplete: null };
 
 export class DesignSearch {
   /** While `loading`, it is that of an earlier query, so that the list does not flicker. */
@@ -41,7 +40,7 @@ export class DesignSearch {
   #send: (() => void) | null = null;
 
   constructor(teams: readonly Team[], onChange: () => void) {
-    this.#teams = teams.slice(0, MAX_TEAMS);
+    this.#teams = teams;
     this.#onChange = onChange;
   }
 
@@ -89,8 +88,8 @@ export class DesignSearch {
     try {
       const found = await rpc("search/teams", { teams: teams.map(({ slug }) => slug), query, exact }, signal);
       if (signal.aborted) return;
-      this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found.teams, query, exact, teams), totals: found.teams, corrections: found.corrections };
-      this.#cache.set(`${exact} ${query}`, this.answer);
+      this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found.teams, query, exact, teams), totals: found.teams, corrections: found.corrections, incomplete: found.incomplete };
+      if (found.incomplete?.reason !== "indexing") this.#cache.set(`${exact} ${query}`, this.answer);
       for (const item of found.items.map(({ design, team }) => designItem(design, team, teams))) this.#known.set(item.id, item);
     } catch (error) {
       if (signal.aborted) return;

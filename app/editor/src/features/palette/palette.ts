@@ -133,12 +133,13 @@ class Palette {
 
   /** Returns the message shown beside or instead of the results. */
   #statusMessage(count: number): { words: string; busy: boolean } {
-    const { loading, failure } = this.#designs;
+    const { loading, failure, answer } = this.#designs;
     const { only, query } = parseQuery(this.#input.value);
     const busy = loading && only === null;
     if (only === null && failure === "offline") return { words: "You are offline, so designs cannot be searched.", busy };
     if (only === null && failure === "signed-out") return { words: "You are signed out. Sign in to search designs.", busy };
     if (only === null && failure === "failed") return { words: "Designs could not be searched. Try again in a moment.", busy };
+    if (answer.incomplete) return { words: answer.incomplete.message, busy };
     if (count > 0) return { words: "", busy };
     if (busy) return { words: "Searching…", busy };
     return { words: query === "" ? "Nothing to show here." : `Nothing found for “${query}”.`, busy };

@@ -16,3 +16,20 @@ test("the row for all results leads to the words typed last, also before their a
   designs.stop();
   assert.equal(designs.answer.all[0]?.href, "/teams/risk?q=retry%20budget&exact=1");
 });
+
+test("an answer from an unfinished index says so, and is not reused", async (t) => {
+  const waiting = { reason: "indexing", message: "2 designs are still being indexed." };
+  const answers = [waiting, null];
+  t.mock.method(globalThis, "fetch", async () => Response.json({ items: [], teams: [], corrections: [], incomplete: answers.shift() }));
+  let onAnswer = (): void => undefined;
+  const designs = new DesignSearch([{ slug: "risk", name: "Risk" }], () => onAnswer());
+  for (const expected of [waiting, null]) {
+    designs.search("retry");
+    assert.equal(designs.loading, true);
+    await new Promise<void>((resolve) => {
+      onAnswer = resolve;
+      designs.hurry();
+    });
+    assert.deepEqual(designs.answer.incomplete, expected);
+  }
+});

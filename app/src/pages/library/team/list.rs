@@ -5,13 +5,14 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 use model::error::Result;
 use model::listing::{ListedRow, Listing};
+use model::search::Incomplete;
 
 use super::empty::nothing_listed;
 use super::filter::is_filtered;
 use super::row::listed_row;
 use super::tally::{Tally, count, join};
 use crate::backend;
-use crate::components::{LiveList, LiveRows, Refetchable, ShowMore, with_param};
+use crate::components::{IncompleteNotice, LiveList, LiveRows, Refetchable, ShowMore, with_param};
 use crate::live::{PageHint, on_hint};
 use crate::pages::frame::Session;
 
@@ -36,11 +37,19 @@ pub(super) fn DesignList(
         false,
     );
     on_designs_changed(team.clone(), move || listing.refetch());
+    // A later page can stop at a limit that the first did not reach.
+    let later = RwSignal::new(None::<Incomplete>);
     let fetch = move |after| {
         let mut request = request.get_value();
         request.query.filter.after = Some(after);
-        Box::pin(async move { backend::call(request).await.map(|listing| listing.page) }) as _
+        Box::pin(async move {
+            backend::call(request).await.map(|listing| {
+                later.try_set(listing.incomplete);
+                listing.page
+            })
+        }) as _
     };
+    let incomplete = Memo::new(move |_| listing.with(|listing| listing.incomplete.clone()));
     let rows = Memo::new(move |_| list.get());
     let is_empty = Memo::new(move |_| rows.with(Vec::is_empty).then(|| listing.with(|listing| listing.has_designs)));
     let (label, class) = if query.has_words() { ("Results", "results") } else { ("Designs", "designs") };
@@ -52,7 +61,9 @@ pub(super) fn DesignList(
     };
     view! {
         <Tally query listing/>
+        {move || incomplete.get().map(|incomplete| view! { <IncompleteNotice incomplete/> })}
         {body}
+        {move || later.get().filter(|later| incomplete.get().as_ref() != Some(later)).map(|incomplete| view! { <IncompleteNotice incomplete/> })}
         <ShowMore pages=list.pages fetch/>
         {next.map(|href| view! { <p class="more unscripted"><a class="button" href=href>"Next page"</a></p> })}
     }
@@ -61,7 +72,11 @@ pub(super) fn DesignList(
 
 fn say(listing: &Listing, is_search: bool) -> String {
     let (count, used) = (count(listing.total, is_search), join(&listing.corrections, |one| &one.used));
-    if used.is_empty() { count } else { format!("{count} for {used}") }
+    let found = if used.is_empty() { count } else { format!("{count} for {used}") };
+    match &listing.incomplete {
+        Some(incomplete) => format!("{found}. {}", incomplete.message),
+        None => found,
+    }
 }
 
 /// Calls `refetch` whenever one of the team's designs may have changed.

@@ -1,19 +1,24 @@
 //! "Decided before": the earlier designs that resemble an open proposal, at the bottom of the rail.
 
+use std::time::Duration;
+
 use api::search::ListRelatedDesigns;
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::search::EarlierDecision;
+use model::search::{EarlierDecision, RelatedDesigns};
 
 use super::context::ProposalPageContext;
 use crate::backend;
 use crate::components::{Icon, Refetchable, StageBadge};
 use crate::pages::links;
 
+/// How often the list is fetched while designs wait to be indexed.
+const INDEX_POLL: Duration = Duration::from_secs(5);
+
 /// Fetched after the page is shown, and again whenever typing pauses or the title changes.
-fn use_related(ctx: &ProposalPageContext) -> Signal<Vec<EarlierDecision>> {
+fn use_related(ctx: &ProposalPageContext) -> Signal<RelatedDesigns> {
     let (page, proposal, paused) = (ctx.page, ctx.margin.proposal, ctx.margin.paused);
-    let related = Refetchable::new(Vec::new(), move || backend::call(ListRelatedDesigns { proposal }));
+    let related = Refetchable::new(RelatedDesigns::default(), move || backend::call(ListRelatedDesigns { proposal }));
     let open_title = Memo::new(move |_| page.with(|page| page.state.is_open().then(|| page.design_title.clone())));
     Effect::new(move || {
         paused.track();
@@ -21,7 +26,15 @@ fn use_related(ctx: &ProposalPageContext) -> Signal<Vec<EarlierDecision>> {
             related.refetch();
         }
     });
-    Signal::derive(move || if open_title.with(Option::is_some) { related.get() } else { Vec::new() })
+    let is_behind = Memo::new(move |_| open_title.with(Option::is_some) && related.with(|related| related.incomplete.is_some()));
+    Effect::new(move || {
+        if is_behind.get()
+            && let Ok(timer) = set_interval_with_handle(move || related.refetch(), INDEX_POLL)
+        {
+            on_cleanup(move || timer.clear());
+        }
+    });
+    Signal::derive(move || if open_title.with(Option::is_some) { related.get() } else { RelatedDesigns::default() })
 }
 
 #[component]
@@ -36,20 +49,29 @@ pub(super) fn DecidedBefore() -> impl IntoView {
     };
     let (is_hovered, has_focus, chosen) = (RwSignal::new(false), RwSignal::new(false), RwSignal::new(None::<bool>));
     let (rows, has_room, offers_search) = (RwSignal::new(Vec::new()), RwSignal::new(true), RwSignal::new(false));
+    let is_incomplete = RwSignal::new(false);
     // Nothing changes under the pointer or the focus, or a click would open another design.
     Effect::new(move || {
         if !is_hovered.get() && !has_focus.get() {
-            rows.set(related.get());
-            ctx.decided_before.set(related.with(Vec::len));
+            let RelatedDesigns { items, incomplete } = related.get();
+            ctx.decided_before.set(items.len());
+            is_incomplete.set(incomplete.is_some());
             has_room.set(!has_cards());
             let is_draft = ctx.page.with(|page| page.state.is_open() && page.newest_revision().is_none());
-            offers_search.set(is_draft && related.with(Vec::is_empty));
+            offers_search.set(is_draft && items.is_empty());
+            rows.set(items);
         }
     });
     let count = Memo::new(move |_| rows.with(Vec::len));
     let closest = move || rows.with(|rows| rows.first().map(|design: &EarlierDecision| spell_out(&design.title)));
     let is_open = Memo::new(move |_| chosen.get().unwrap_or_else(|| has_room.get()));
     view! {
+        <Show when=move || is_incomplete.get()>
+            <p class="still-indexing muted">
+                <Icon name="history"/>
+                "Earlier decisions may be missing here until all designs are indexed."
+            </p>
+        </Show>
         <Show when=move || count.get() != 0>
             <section
                 class="decided-before"

@@ -5,7 +5,7 @@ use model::ids::ProposalId;
 use model::lifecycle::{Clearance, PendingProposal};
 use model::page::Page;
 use model::proposal::ProposalSummary;
-use model::search::{Correction, SearchHit, SearchResult, SearchResults};
+use model::search::{Correction, Incomplete, SearchHit, SearchResult, SearchResults};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -13,12 +13,15 @@ use uuid::Uuid;
 use super::imported::ImportedDesign;
 use crate::rest::{ToSchema, all, enums};
 use crate::reviews::answers::GateState;
+use crate::search::IncompleteSearch;
 use crate::standing::brief::StandingItem;
 
 /// What listing a team's designs in REST comes to.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum DesignListing {
     Listed(Page<DesignSummary>),
+    /// The designs that have every word.
+    Matched(Page<DesignSummary>, Option<Incomplete>),
     /// One row for each design.
     Ranked(SearchResults),
 }
@@ -36,13 +39,21 @@ pub struct DesignList {
     /// With `query`: the words that were replaced, because nothing that you can read has them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub corrections: Option<Vec<CorrectedWord>>,
+    /// Only if a search may have missed designs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub incomplete: Option<IncompleteSearch>,
 }
 
 impl From<DesignListing> for DesignList {
     fn from(listing: DesignListing) -> Self {
         match listing {
-            DesignListing::Listed(Page { items, next }) => Self { items: all(items), next, total: None, corrections: None },
-            DesignListing::Ranked(SearchResults { items, total, corrections, next, .. }) => {
+            DesignListing::Listed(Page { items, next }) => {
+                Self { items: all(items), next, total: None, corrections: None, incomplete: None }
+            }
+            DesignListing::Matched(page, incomplete) => {
+                Self { incomplete: incomplete.map(Into::into), ..DesignListing::Listed(page).into() }
+            }
+            DesignListing::Ranked(SearchResults { items, total, corrections, next, incomplete, .. }) => {
                 let item = |SearchResult { design, decision, today, missing, .. }| DesignItem {
                     decision,
                     today,
@@ -51,7 +62,13 @@ impl From<DesignListing> for DesignList {
                 };
                 let correction = |Correction { typed, used }| CorrectedWord { typed, used };
                 let corrections = Some(corrections.into_iter().map(correction).collect());
-                Self { items: items.into_iter().map(item).collect(), next, total: Some(total), corrections }
+                Self {
+                    items: items.into_iter().map(item).collect(),
+                    next,
+                    total: Some(total),
+                    corrections,
+                    incomplete: incomplete.map(Into::into),
+                }
             }
         }
     }

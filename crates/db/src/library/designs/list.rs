@@ -13,7 +13,7 @@ pub struct DesignPosition {
     pub changed: OffsetDateTime,
 }
 
-/// Lists the designs that match a filter, most recently changed first, after `after`. `db::search` handles the filter's search words.
+/// Lists the designs that match a filter, most recently changed first, after `after`. It ignores the filter's search words.
 pub async fn list_recent(
     db: impl PgExecutor<'_>,
     team: TeamId,

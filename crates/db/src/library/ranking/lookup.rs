@@ -5,12 +5,11 @@ use model::ids::{AccountId, TeamId};
 use model::proposal::ProposalState;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
-use uuid::Uuid;
 
 /// A team's designs by their numbers.
 pub struct TeamIndex {
-    /// How many there are, indexed or not.
-    pub count: i64,
+    /// Those that the viewer can read, indexed or not.
+    pub readable: Vec<i32>,
     /// Those that the viewer cannot read.
     pub hidden: Vec<i32>,
     /// Those that the filter leaves out.
@@ -22,8 +21,8 @@ pub struct TeamIndex {
     pub indexed: Vec<i32>,
     pub lengths: Vec<i32>,
     pub norms: Vec<f64>,
-    /// Some of the readable ones that have changed since they were indexed.
-    pub queued: Vec<Uuid>,
+    /// Those that have changed since they were indexed, hidden ones too.
+    pub queued: Vec<i32>,
 }
 
 pub async fn find_team_index(
@@ -31,7 +30,6 @@ pub async fn find_team_index(
     team: TeamId,
     viewer: AccountId,
     filter: &DesignFilter,
-    max_queued: i64,
     at: OffsetDateTime,
 ) -> sqlx::Result<TeamIndex> {
     sqlx::query_file_as!(
@@ -46,14 +44,13 @@ pub async fn find_team_index(
         at,
         filter.label.as_deref(),
         filter.proposal.map(ProposalState::as_str),
-        max_queued,
     )
     .fetch_one(db)
     .await
 }
 
 /// The values are stored.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum IndexPart {
     Title = 0,
     /// Its title, texts and decisions.

@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use crate::Writer;
 
-/// Lists designs to index: those that have changed, those that never were, and those that an earlier release indexed.
+/// Lists designs to index: those that have changed, and those that never were.
 pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<DesignId>> {
     let designs = sqlx::query_scalar!(
         r#"
@@ -18,45 +18,33 @@ pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<D
             order by changed_at desc
             limit $1
         )
-        union all
-        (select design from search_texts where not is_current limit $1)
         "#,
         limit,
     );
     Ok(designs.fetch_all(db).await?.into_iter().map(DesignId).collect())
 }
 
-/// Lists the designs of a team that the viewer can read and whose texts have changed.
-pub async fn list_queued_texts(db: impl PgExecutor<'_>, team: TeamId, viewer: AccountId, limit: i64) -> sqlx::Result<Vec<Uuid>> {
-    sqlx::query_scalar!(
-        r#"
-        select design as "design!"
-        from (select distinct design from search_queue where is_text offset 0) as queued
-        where exists (select from designs where id = queued.design and team = $1 and readable(designs, $2) offset 0)
-        limit $3
-        "#,
-        team.0,
-        viewer.0,
-        limit,
-    )
-    .fetch_all(db)
-    .await
-}
-
 pub struct DueDesign {
     pub id: Uuid,
     /// About how much there is to index. Storing a remark takes as long as 500 bytes of text.
     pub bytes: i64,
-    pub is_queued: bool,
 }
 
-/// Lists those of the designs that have changed or never were indexed, in the order given.
-pub async fn list_due_among(db: impl PgExecutor<'_>, designs: &[Uuid]) -> sqlx::Result<Vec<DueDesign>> {
+/// Lists the designs with these numbers in the order in which a search needs them: the `named` one, those whose titles have most of the
+/// lower-case `words`, and then the most recently changed.
+pub async fn list_due_among(
+    db: impl PgExecutor<'_>,
+    team: TeamId,
+    numbers: &[i32],
+    named: Option<i32>,
+    words: &[&str],
+    limit: i64,
+) -> sqlx::Result<Vec<DueDesign>> {
     sqlx::query_as!(
         DueDesign,
         r#"
-        select asked.id as "id!", queued.is_text is not null as "is_queued!", (
-            case when queued.is_text or indexed.design is null then
+        select asked.id as "id!", (
+            case when queued.is_text or not exists (select from search_texts where design = asked.id offset 0) then
                 coalesce((select octet_length(text) from versions where design = asked.id order by number desc limit 1), 0)
                 + (select coalesce(sum(log_bytes(id)), 0) from proposals where design = asked.id and state <> 'merged')
             else 0 end + (
@@ -65,24 +53,43 @@ pub async fn list_due_among(db: impl PgExecutor<'_>, designs: &[Uuid]) -> sqlx::
                 where design = asked.id and not exists (select from search_remarks where source = remarks.id offset 0)
             )
         )::bigint as "bytes!"
-        from unnest($1::uuid[]) with ordinality as asked (id, place)
+        from (
+            select id, row_number() over (
+                order by number = $3 desc, (select count(*) from unnest($4::text[]) as word where strpos(lower(title), word) > 0) desc,
+                    changed_at desc, number desc
+            ) as place
+            from designs
+            where team = $1 and number = any($2)
+            order by place
+            limit $5
+        ) as asked
         cross join lateral (select bool_or(is_text) as is_text from search_queue where design = asked.id) as queued
-        left join search_texts as indexed on indexed.design = asked.id
-        where queued.is_text is not null or indexed.design is null
         order by asked.place
         "#,
-        designs,
+        team.0,
+        numbers,
+        named,
+        words as &[&str],
+        limit,
     )
     .fetch_all(db)
     .await
 }
 
-/// Puts designs that never were indexed before the others of their kind.
-pub async fn enqueue(db: &mut Writer, designs: &[Uuid]) -> sqlx::Result<()> {
-    sqlx::query!("insert into search_queue select id, false from designs where id = any($1) for key share skip locked", designs)
-        .execute(&mut **db)
-        .await?;
-    Ok(())
+/// Counts the imported designs that the viewer can read and whose first sentences the index does not have yet.
+pub async fn count_unindexed_imports(db: impl PgExecutor<'_>, teams: &[Uuid], viewer: AccountId) -> sqlx::Result<i64> {
+    sqlx::query_scalar!(
+        r#"
+        select count(*) as "count!"
+        from designs
+        where team = any($1) and imported_at is not null and readable(designs, $2)
+            and not exists (select from search_texts where design = designs.id and first_sentence is not null)
+        "#,
+        teams,
+        viewer.0,
+    )
+    .fetch_one(db)
+    .await
 }
 
 /// What there is to index in a design.
@@ -105,7 +112,7 @@ pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
         r#"
         with taken as (delete from search_queue where design = $1 returning is_text)
         select (select bool_or(is_text) from taken) as is_text,
-            exists (select from search_texts where design = $1 and is_current) as "is_indexed!"
+            exists (select from search_texts where design = $1) as "is_indexed!"
         "#,
         design.0,
     );
@@ -115,12 +122,4 @@ pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
         (true, Some(false)) => Claim::Remarks,
         _ => Claim::Everything,
     })
-}
-
-/// Waits for the lock of [`claim`], and returns whether the design has yet to be indexed. It stays in the queue.
-pub async fn lock_unindexed(db: &mut Writer, design: DesignId) -> sqlx::Result<bool> {
-    sqlx::query!("select from pg_advisory_xact_lock(68, hashtext($1::uuid::text))", design.0).execute(&mut **db).await?;
-    sqlx::query_scalar!(r#"select not exists (select from search_texts where design = $1) as "is_new!""#, design.0)
-        .fetch_one(&mut **db)
-        .await
 }

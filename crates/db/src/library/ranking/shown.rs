@@ -11,6 +11,7 @@ use super::IndexedText;
 use crate::decode::person;
 
 pub struct IndexedDesign {
+    pub id: Uuid,
     pub number: i32,
     pub title: String,
     pub texts: Json<Vec<IndexedText>>,
@@ -20,7 +21,7 @@ pub async fn list_designs(db: impl PgExecutor<'_>, team: TeamId, numbers: &[i32]
     sqlx::query_as!(
         IndexedDesign,
         r#"
-        select designs.number, designs.title, search_texts.texts as "texts: Json<Vec<IndexedText>>"
+        select designs.id, designs.number, designs.title, search_texts.texts as "texts: Json<Vec<IndexedText>>"
         from designs
         join search_texts on search_texts.design = designs.id
         where designs.team = $1 and designs.number = any($2)

@@ -110,7 +110,6 @@ pub async fn list_new_remarks(db: impl PgExecutor<'_>, design: DesignId) -> sqlx
 
 /// The design of a proposal for which related designs are sought.
 pub struct DraftSource {
-    pub design: Uuid,
     /// The team's slug.
     pub slug: String,
     pub number: i32,
@@ -122,7 +121,7 @@ pub async fn find_draft(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::
     sqlx::query_as!(
         DraftSource,
         r#"
-        select designs.id as design, teams.slug, designs.number,
+        select teams.slug, designs.number,
             concat_ws(' ', designs.title, case when proposals.number > 1 then proposals.title end) as "title!"
         from proposals
         join designs on designs.id = proposals.design

@@ -69,8 +69,6 @@ pub async fn upsert_design(db: &mut Writer, design: &DesignSource, entry: &Desig
     )
     .execute(&mut **db)
     .await?;
-    // A trigger marks every written entry as outdated, because it cannot tell this release from an older one.
-    sqlx::query!("update search_texts set is_current = true where design = $1", design.id.0).execute(&mut **db).await?;
     Ok(())
 }
 

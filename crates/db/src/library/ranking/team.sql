@@ -1,15 +1,15 @@
 -- The designs of team $1 as account $2 sees them through a list's filter. One statement, so that all lists are of the same moment.
-select listed.count as "count!", coalesce(listed.hidden, '{}') as "hidden!", coalesce(listed.unwanted, '{}') as "unwanted!",
+select coalesce(listed.readable, '{}') as "readable!", coalesce(listed.hidden, '{}') as "hidden!",
+    coalesce(listed.unwanted, '{}') as "unwanted!",
     coalesce(superseded.numbers, '{}') as "superseded!", coalesce(superseded.successors, '{}') as "successors!",
     coalesce(indexed.numbers, '{}') as "indexed!", coalesce(indexed.lengths, '{}') as "lengths!", coalesce(indexed.norms, '{}') as "norms!",
     array(
-        select design
-        from (select distinct design from search_queue offset 0) as queued
-        where exists (select from designs where id = queued.design and team = $1 and readable(designs, $2) offset 0)
-        limit $10
+        select number
+        from (select distinct design from search_queue offset 0) as queued,
+            lateral (select number from designs where id = queued.design and team = $1 offset 0) as ours
     ) as "queued!"
 from (
-    select count(*), array_agg(number) filter (where not readable(designs, $2)) as hidden,
+    select array_agg(number) filter (where is_readable) as readable, array_agg(number) filter (where not is_readable) as hidden,
         array_agg(number) filter (where (
             (archived_at is not null) = $3
             and ($4::text is null or state = $4)
@@ -24,7 +24,7 @@ from (
                 where state = $9
             ))
         ) is not true) as unwanted
-    from designs
+    from designs, lateral (select readable(designs, $2) as is_readable) as access
     where team = $1
 ) as listed, (
     select array_agg(number) as numbers, array_agg(length) as lengths, array_agg(norm) as norms from search_texts where team = $1

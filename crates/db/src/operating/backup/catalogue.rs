@@ -8,7 +8,7 @@ use super::quote;
 use crate::MIGRATIONS;
 
 /// The tables that a backup leaves out. A restore runs the migrations itself, `changes` and `restore_mark` hold transaction numbers that
-/// mean nothing in another cluster, rate limits expire within hours, and the server builds the large index of ranked search again.
+/// mean nothing in another cluster, rate limits expire within hours, and the server builds the large search index again.
 pub const LEFT_OUT: [&str; 8] =
     ["_sqlx_migrations", "changes", "rate_limits", "restore_mark", "search_postings", "search_queue", "search_remarks", "search_texts"];
 

@@ -22,7 +22,7 @@ with recursive ours (id, moved_to) as (
     union all
     select proposal, answer from shares
     union all
-    -- the search index has only one text of each design
+    -- the search index can be behind, and has no HTML comments
     select id, concat_ws(
         E'\t',
         (select text from revisions where proposal = proposals.id order by number desc limit 1),
@@ -45,9 +45,11 @@ with recursive ours (id, moved_to) as (
     union all
     select id, title from designs
     union all
-    select design, concat_ws(E'\t', heading, body) from search_sections
+    -- only the search index has what was typed since the last checkpoint
+    select design, jsonb_path_query(texts, '$[*] ? (exists(@.place.proposal)).lines') #>> '{}'
+    from search_texts
+    where design in (select id from ours)
     union all
-    -- the search index follows a merge only after a while
     select id, (select text from versions where design = ours.id order by number desc limit 1) from ours
     union all
     select design, concat_ws(E'\t', summary, corrected_summary) from decisions

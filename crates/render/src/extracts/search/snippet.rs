@@ -1,7 +1,4 @@
 //! The snippet that is shown with a search result.
-//!
-//! PostgreSQL's `ts_headline` is not used: it treats paths and hosts as one word, so it would not mark `rooms` in `src/rooms.rs`, which
-//! our index finds (see `migrations/0002_designs.sql`). It would also parse each section again.
 
 use std::ops::Range;
 

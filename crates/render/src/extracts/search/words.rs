@@ -5,7 +5,6 @@ use std::ops::Range;
 use super::fold::is_accent;
 
 /// Returns whether a character is a letter of Thai, Lao, Burmese, Khmer, Korean, Japanese or Chinese, where a word can begin anywhere.
-/// `unspaced_letters` in `migrations/0051_search.sql` has the same list.
 pub fn is_unspaced(char: char) -> bool {
     matches!(
         u32::from(char),

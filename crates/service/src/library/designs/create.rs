@@ -4,8 +4,8 @@ use api::designs::{CreateDesign, ImportDesign};
 use async_trait::async_trait;
 use bus::Hint;
 use db::checkpoints::{Checkpoint, CheckpointReason};
+use db::edited::IndexSource;
 use db::locks::TeamLock;
-use db::search::IndexSource;
 use model::account::Caller;
 use model::design::NewDesignIds;
 use model::ids::{DesignId, ProposalId};
@@ -179,8 +179,7 @@ impl Service {
         change.commit().await?;
 
         let source = IndexSource { team, title, version: 0, open: Some(proposal) };
-        let searchable = self.index_new_design(team, design, &source.title, text.clone()).await;
-        if let Err(error) = searchable.and(self.index_text(design, &source, text, Some((proposal, FIRST_SEQ))).await) {
+        if let Err(error) = self.index_text(design, &source, text, Some((proposal, FIRST_SEQ))).await {
             // The design exists anyway, and the indexer will retry.
             tracing::warn!(%error, "a new design is not indexed yet");
         }

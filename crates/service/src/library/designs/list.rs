@@ -10,7 +10,6 @@ use model::ids::TeamId;
 use model::listing::ListQuery;
 use model::page::Page;
 use model::role::Permission;
-use render::search::SearchTerms;
 use uuid::Uuid;
 
 use crate::input::keyset;
@@ -25,7 +24,7 @@ impl Handle<QueryDesigns> for Service {
         let QueryDesigns { team, search, query, exact, state, proposal, label, mine, overdue, archived, after } = query;
         let filter = DesignFilter { search, state, proposal, label, mine, overdue, archived, after };
         if query.trim().is_empty() {
-            return self.list_designs(caller, &team, &filter).await.map(DesignListing::Listed);
+            return self.list_designs(caller, &team, &filter).await;
         }
         if !filter.search.trim().is_empty() {
             return Err(Error::invalid("query", "Use “query” or “search”, not both."));
@@ -50,17 +49,13 @@ impl Handle<ListActiveDesigns> for Service {
 
 impl Service {
     /// Evaluates no gates, because REST shows no status.
-    async fn list_designs(&self, caller: &Caller, team: &str, filter: &DesignFilter) -> Result<Page<DesignSummary>> {
+    async fn list_designs(&self, caller: &Caller, team: &str, filter: &DesignFilter) -> Result<DesignListing> {
         let grant = self.authorize_team(caller, team, Permission::Read).await?;
         if filter.search.trim().is_empty() {
-            return self.newest_page(caller, grant.team, filter).await;
+            return self.newest_page(caller, grant.team, filter).await.map(DesignListing::Listed);
         }
         self.charge(caller, Cost::Search)?;
-        match SearchTerms::parse(&filter.search) {
-            Some(terms) => self.search_page(caller, grant.team, team, filter, &terms, PAGE_SIZE).await,
-            // The search has only punctuation, which matches nothing.
-            None => Ok(Page::default()),
-        }
+        self.find_every_word(caller, grant.team, team, filter).await
     }
 
     async fn newest_page(&self, caller: &Caller, team: TeamId, filter: &DesignFilter) -> Result<Page<DesignSummary>> {

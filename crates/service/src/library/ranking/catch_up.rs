@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use db::ranking::{Claim, DueDesign};
-use model::ids::{AccountId, DesignId, TeamId};
-use uuid::Uuid;
+use model::ids::DesignId;
 
+use super::query::Query;
+use super::shelf::Shelf;
 use crate::{Result, Service};
 
 /// What any design costs beside its words, in bytes.
@@ -22,8 +23,8 @@ const WAIT: Duration = Duration::from_millis(20);
 pub(super) struct Budget {
     bytes: i64,
     waits: u8,
-    /// A design that the search has no use for.
-    skipped: Option<Uuid>,
+    /// The number of a design that the search has no use for.
+    skipped: Option<i32>,
 }
 
 impl Budget {
@@ -33,12 +34,12 @@ impl Budget {
     /// A program asks once, perhaps just after an import.
     pub const PROGRAM: Self = Self { bytes: 500_000, ..Self::PERSON };
 
-    pub fn without(self, design: Uuid) -> Self {
-        Self { skipped: Some(design), ..self }
+    pub fn without(self, number: i32) -> Self {
+        Self { skipped: Some(number), ..self }
     }
 
     fn spend(&mut self, design: &DueDesign) -> bool {
-        let is_affordable = self.bytes > 0 && design.bytes <= MAX_BYTES && self.skipped != Some(design.id);
+        let is_affordable = self.bytes > 0 && design.bytes <= MAX_BYTES;
         if is_affordable {
             self.bytes -= BASE_COST + design.bytes;
         }
@@ -47,45 +48,26 @@ impl Budget {
 }
 
 impl Service {
-    /// Catches up for the search for every word. Triggers keep its titles, comments and decisions, so only texts can be behind.
-    pub(crate) async fn index_queued_texts(&self, team: TeamId, viewer: AccountId) -> Result<()> {
-        let mut budget = Budget::PROGRAM;
-        let queued = db::ranking::list_queued_texts(&self.db, team, viewer, budget.bytes / BASE_COST).await?;
-        Box::pin(self.rank_within(&queued, &mut budget)).await?;
-        Ok(())
-    }
-
-    /// Takes the designs that are needed most first. Returns whether the index has changed.
-    pub(super) async fn rank_within(&self, designs: &[Uuid], budget: &mut Budget) -> Result<bool> {
-        if designs.is_empty() {
+    /// Begins with the designs that a search for `typed` most likely needs. Returns whether the index may have changed.
+    pub(super) async fn index_within(&self, readable: &Shelf, typed: &str, named: Option<i32>, budget: &mut Budget) -> Result<bool> {
+        let behind: Vec<i32> = readable.behind.iter().copied().filter(|number| budget.skipped != Some(*number)).collect();
+        if behind.is_empty() || budget.bytes <= 0 {
             return Ok(false);
         }
-        let due = db::ranking::list_due_among(&self.db, designs).await?;
-        // The background may have done some since they were listed.
-        let (mut has_changed, mut left) = (due.len() < designs.len(), Vec::new());
-        for design in due {
+        let query = Query::parse(typed);
+        let words: Vec<&str> = query.words.iter().map(|word| word.folded.as_str()).collect();
+        let most = 1 + budget.bytes / BASE_COST;
+        for design in db::ranking::list_due_among(&self.db, readable.team, &behind, named, &words, most).await? {
             if budget.spend(&design) {
-                has_changed |= self.rank_or_wait(DesignId(design.id), budget).await;
-            } else if !design.is_queued {
-                left.push(design.id);
+                self.rank_or_wait(DesignId(design.id), budget).await;
             }
         }
-        if !left.is_empty() {
-            let mut change = self.change_without_role().await?;
-            db::ranking::enqueue(&mut change.tx, &left).await?;
-            change.commit().await?;
-        }
-        Ok(has_changed)
+        Ok(true)
     }
 
-    /// Returns whether the design is up to date now.
-    async fn rank_or_wait(&self, design: DesignId, budget: &mut Budget) -> bool {
-        loop {
-            match self.try_to_rank(design).await {
-                Some(Claim::Taken) if budget.waits > 0 => budget.waits -= 1,
-                Some(Claim::Taken) | None => return false,
-                Some(_) => return true,
-            }
+    async fn rank_or_wait(&self, design: DesignId, budget: &mut Budget) {
+        while self.try_to_rank(design).await == Some(Claim::Taken) && budget.waits > 0 {
+            budget.waits -= 1;
             tokio::time::sleep(WAIT).await;
         }
     }

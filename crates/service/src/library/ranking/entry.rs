@@ -15,7 +15,7 @@ pub(super) const TITLE_WEIGHT: i16 = 5;
 const MAX_BYTES: usize = 15_000_000;
 
 /// A long book has fewer. A text of hashes could have a million.
-const MAX_STEMS: usize = 50_000;
+pub(super) const MAX_STEMS: usize = 50_000;
 
 /// As much as a row's second line can show.
 pub(super) const MAX_LINE_CHARS: usize = 240;
@@ -91,7 +91,7 @@ pub(super) fn vector_weight(count: i16) -> f64 {
 
 /// Takes each text and decision as Markdown. A proposal repeats most of the accepted text, so only its other lines count.
 pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignEntry {
-    let (mut texts, mut seen, mut room, mut opening) = (Vec::new(), HashSet::new(), MAX_BYTES, None);
+    let (mut texts, mut seen, mut room, mut opening) = (Vec::<IndexedText>::new(), HashSet::new(), MAX_BYTES, None);
     for (place, markdown) in sources {
         if room == 0 && matches!(place, TextPlace::Proposal(_) | TextPlace::ClosedProposal(_)) {
             continue;
@@ -99,11 +99,13 @@ pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignE
         let mut lines = plain_lines(markdown);
         let stored = store(&lines, &seen);
         room = room.saturating_sub(stored.len());
+        let is_amendment = matches!((&texts[..], place), ([IndexedText { place: TextPlace::Accepted, .. }], TextPlace::Proposal(_)));
+        let all_lines = is_amendment.then(|| store(&lines, &HashSet::new()));
         if !matches!(place, TextPlace::Decision(_) | TextPlace::Refusal(_)) {
             opening = opening.or_else(|| find_opening(&lines));
             seen.extend(lines.drain(..).map(|line| line.text));
         }
-        texts.push(IndexedText { place: *place, lines: stored });
+        texts.push(IndexedText { place: *place, lines: stored, all_lines });
     }
     let mut counter = Counter::default();
     counter.add_title(title);

@@ -1,10 +1,9 @@
-//! Feeds both kinds of search. It reads a draft from its log and locks no document, so no key press waits for it.
+//! Writes the search index. It reads a draft from its log and locks no document, so no key press waits for it.
 
 use db::ranking::{Claim, DesignSource, ProposalSource, TextPlace};
 use model::erasure::mask;
-use model::ids::{DesignId, TeamId};
+use model::ids::DesignId;
 use model::proposal::FIRST_PROPOSAL;
-use render::search::rows;
 use rooms::log::{self, LogError};
 use sqlx::PgConnection;
 
@@ -28,16 +27,6 @@ impl Service {
         Ok(done)
     }
 
-    /// Writes a new design's sections ahead of its turn, because `?search=` finds a design as soon as it is created.
-    pub(crate) async fn index_new_design(&self, team: TeamId, design: DesignId, title: &str, text: String) -> Result<()> {
-        let sections = run_cpu(text.len(), move || rows::split(&text)).await?;
-        let mut change = self.change_without_role().await?;
-        if db::ranking::lock_unindexed(&mut change.tx, design).await? {
-            db::search::replace_sections(&mut change.tx, team, design, title, &sections).await?;
-        }
-        change.commit().await
-    }
-
     /// A design that fails stays due, and holds up no other.
     pub(super) async fn try_to_rank(&self, design: DesignId) -> Option<Claim> {
         self.rank_design(design).await.inspect_err(|error| tracing::warn!(%design, %error, "a design is not indexed yet")).ok()
@@ -53,10 +42,10 @@ impl Service {
         let source = db::ranking::find_design(&mut *change.tx, design).await?;
         let Some(source) = source.filter(|_| matches!(claim, Claim::Remarks | Claim::Everything)) else { return Ok(claim) };
         if claim == Claim::Everything {
-            let (title, (texts, latest)) = (source.title.clone(), read_texts(&mut change.tx, &source).await?);
+            let title = source.title.clone();
+            let texts = read_texts(&mut change.tx, &source).await?;
             let length = texts.iter().map(|(_, text)| text.len()).sum();
-            let (entry, sections) = run_cpu(length, move || (entry::of_design(&title, &texts), rows::split(&latest))).await?;
-            db::search::replace_sections(&mut change.tx, source.team, design, &source.title, &sections).await?;
+            let entry = run_cpu(length, move || entry::of_design(&title, &texts)).await?;
             db::ranking::upsert_design(&mut change.tx, &source, &entry).await?;
         }
         db::ranking::delete_changed_remarks(&mut change.tx, design).await?;
@@ -70,19 +59,13 @@ impl Service {
     }
 }
 
-/// Returns a design's accepted text, its proposals' texts and its decisions, as Markdown. Beside them is the one text that
-/// `?search=` covers: that of the newest open proposal, or else the accepted one.
-async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<(Vec<(TextPlace, String)>, String)> {
+/// Returns a design's accepted text, its proposals' texts and its decisions, as Markdown. The newest open proposal is the first.
+async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<(TextPlace, String)>> {
     let accepted = db::versions::find_latest(&mut *db, design.id).await?;
-    let open = db::search::find_source(&mut *db, design.id).await?.and_then(|source| source.open);
-    let mut latest = accepted.as_ref().map_or_default(|version| version.text.clone());
     let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();
     for proposal in db::ranking::list_proposals(&mut *db, design.id, MAX_PROPOSALS).await? {
         let place = if proposal.is_closed { TextPlace::ClosedProposal(proposal.number) } else { TextPlace::Proposal(proposal.number) };
         if let Some(text) = read_proposal(db, &proposal).await? {
-            if open == Some(proposal.id) {
-                latest.clone_from(&text);
-            }
             texts.push((place, text));
         }
         if proposal.number != FIRST_PROPOSAL {
@@ -93,7 +76,7 @@ async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<(Vec
         let words = mask(&decision.words, "", &decision.erased_names);
         texts.push((decision.version.map_or(TextPlace::Refusal(decision.proposal), TextPlace::Decision), words));
     }
-    Ok((texts, latest))
+    Ok(texts)
 }
 
 /// Returns `None` for a damaged text. Its room reports the damage to whoever opens it.

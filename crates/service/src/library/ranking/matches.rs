@@ -41,9 +41,17 @@ pub(super) struct Occurrences {
 
 pub(super) type Matches = HashMap<Key, Occurrences>;
 
+/// Where the words of a query occur.
+pub(super) struct Lookup {
+    /// One for each word.
+    pub matches: Vec<Matches>,
+    /// Whether some word has more postings than were read.
+    pub is_cut: bool,
+}
+
 impl Service {
-    /// Returns the matches of each word. A number that occurs as it was typed stops being a prefix.
-    pub(super) async fn look_up(&self, shelves: &[Shelf], query: &mut Query) -> Result<Vec<Matches>> {
+    /// A number that occurs as it was typed stops being a prefix.
+    pub(super) async fn look_up(&self, shelves: &[Shelf], query: &mut Query) -> Result<Lookup> {
         let (mut owners, mut ranges) = (Vec::new(), Vec::new());
         for (index, word) in query.words.iter().enumerate() {
             let whole = [(IndexPart::Design, MAX_POSTINGS), (IndexPart::Remark, MAX_LOOSE_POSTINGS)];
@@ -53,8 +61,11 @@ impl Service {
             owners.resize(ranges.len(), (index, false));
         }
         let mut matches = vec![Matches::new(); query.words.len()];
+        let mut is_cut = false;
         for (place, shelf) in shelves.iter().enumerate() {
-            for (&(word, is_whole), postings) in owners.iter().zip(self.read_postings(shelf, &ranges).await?) {
+            let lists = self.read_postings(shelf, &ranges).await?;
+            is_cut |= ranges.iter().zip(&lists).any(|(range, postings)| usize::try_from(range.limit) == Ok(postings.len()));
+            for (&(word, is_whole), postings) in owners.iter().zip(lists) {
                 matches[word].reserve(postings.len());
                 for posting in postings {
                     let found = matches[word].entry(Key { shelf: place, number: posting.number, remark: posting.remark }).or_default();
@@ -72,7 +83,7 @@ impl Service {
                 matches.retain(|_, found| found.whole.is_some());
             }
         }
-        Ok(matches)
+        Ok(Lookup { matches, is_cut })
     }
 }
 

@@ -15,8 +15,11 @@ use super::shelf::Shelf;
 use super::successors::lead_with_successors;
 use crate::{Result, Service};
 
-/// The most texts that one search reads for a phrase that they turn out to lack.
-const MAX_MISSES: usize = 200;
+/// The most texts that one search reads for a phrase in quotation marks that they turn out to lack. Each takes about a millisecond.
+const MAX_MISSES: usize = 1_000;
+
+/// The same for a phrase that only changes the order of the results.
+const MAX_OPTIONAL_MISSES: usize = 200;
 
 /// After those misses, so many of the worst candidates are still read. They have the words seldom, so their neighbours seldom mislead.
 const MAX_LAST: usize = 100;
@@ -38,6 +41,8 @@ pub(super) struct Ranking {
     pub is_by_design: bool,
     /// The place of each design by its number, if the best are not to come first.
     pub order: Option<HashMap<i32, usize>>,
+    /// Whether candidates were dropped unread, although they may have a required phrase.
+    pub has_unread: bool,
 }
 
 impl Ranking {
@@ -84,17 +89,21 @@ impl Service {
     /// Reads the candidates that may have a phrase, until those in the first `wanted` rows are certain.
     pub(super) async fn confirm_phrases(&self, ranking: &mut Ranking, wanted: usize) -> Result<HashMap<Key, Reading>> {
         let (mut readings, mut misses) = (HashMap::<Key, Reading>::new(), 0);
+        let is_required = ranking.query.phrases.iter().any(|phrase| phrase.is_required);
         while !ranking.query.phrases.is_empty() {
             let rows = ranking.rows();
-            let rows = if rows.len() <= MAX_COUNTED { &rows[..] } else { &rows[..wanted.min(rows.len())] };
+            // Where many have missed, many more will, so reading ahead saves rounds.
+            let rows = if rows.len() <= MAX_COUNTED { &rows[..] } else { &rows[..(wanted + misses).min(rows.len())] };
             let is_open = |row: &&Candidate| row.phrases != 0 && !readings.contains_key(&row.key);
             let mut keys: Vec<Key> = rows.iter().filter(is_open).map(|row| row.key).take(MAX_COUNTED).collect();
             if keys.is_empty() {
                 break;
             }
-            let is_given_up = misses >= MAX_MISSES;
+            let is_given_up = misses >= if is_required { MAX_MISSES } else { MAX_OPTIONAL_MISSES };
             if is_given_up {
-                keys = ranking.candidates.iter().rev().filter(is_open).map(|row| row.key).take(MAX_LAST).collect();
+                let mut open = ranking.candidates.iter().rev().filter(is_open);
+                keys = open.by_ref().map(|row| row.key).take(MAX_LAST).collect();
+                ranking.has_unread |= is_required && open.next().is_some();
             }
             readings.extend(self.read_matches(&ranking.shelves, &keys, &ranking.query, &ranking.weights.words).await?);
             for candidate in ranking.candidates.iter_mut().filter(|candidate| is_given_up || keys.contains(&candidate.key)) {

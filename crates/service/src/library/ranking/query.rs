@@ -18,6 +18,8 @@ const QUOTATION_MARKS: [char; 8] = ['"', '“', '”', '„', '«', '»', '「',
 pub(super) struct Query {
     pub words: Vec<Word>,
     pub phrases: Vec<Phrase>,
+    /// Whether it was too long, so that its last words are left out.
+    pub is_cut: bool,
 }
 
 #[derive(Clone)]
@@ -64,10 +66,10 @@ struct Token {
 
 impl Query {
     pub fn parse(typed: &str) -> Self {
+        let mut query = Self { is_cut: typed.len() > MAX_BYTES, ..Self::default() };
         let typed = &typed[..typed.floor_char_boundary(MAX_BYTES)];
         let groups = group(typed);
         let has_subject = groups.iter().any(|(tokens, is_quoted)| *is_quoted || tokens.iter().any(|token| !token.is_question_word));
-        let mut query = Self::default();
         // Phrases first, so that a long query cannot crowd them out.
         for (tokens, _) in groups.iter().filter(|(_, is_quoted)| *is_quoted) {
             query.add(typed, tokens, true, tokens.iter().any(|token| !token.is_question_word));
@@ -85,6 +87,8 @@ impl Query {
             let known = self.words.iter().position(|word| word.stem == token.stem);
             if known.is_none() && self.words.len() < MAX_WORDS {
                 self.words.push(Word::new(typed, token, &whole, is_quoted));
+            } else if known.is_none() {
+                self.is_cut = true;
             }
             // A lone letter without spaces is indexed as the start of a pair, so no posting is its own.
             if !is_lone_letter(&token.folded) {

@@ -7,11 +7,11 @@ use std::collections::{HashMap, HashSet};
 
 use api::search::ListRelatedDesigns;
 use async_trait::async_trait;
-use db::ranking::{IndexPart, Posting, StemRange, Term};
+use db::ranking::{DecisionLine, IndexPart, Posting, StemRange, Term};
 use model::account::Caller;
 use model::design::DesignFilter;
 use model::role::Permission;
-use model::search::EarlierDecision;
+use model::search::{EarlierDecision, Incomplete, RelatedDesigns};
 use render::{LineKind, plain_lines};
 
 use super::catch_up::Budget;
@@ -39,14 +39,14 @@ const MAX_STEMS: usize = 50;
 /// How common a stem is shows in how far back its newest postings reach, so the rest need no counting.
 const SAMPLE: u16 = 100;
 
-/// So many of the best are checked for a decision.
-const MAX_CANDIDATES: usize = 50;
+/// So many of the best are checked for a decision at once.
+const BATCH_SIZE: usize = 50;
 
 const MAX_SHOWN: usize = 5;
 
 #[async_trait]
 impl Handle<ListRelatedDesigns> for Service {
-    async fn handle(&self, caller: &Caller, ListRelatedDesigns { proposal }: ListRelatedDesigns) -> Result<Vec<EarlierDecision>> {
+    async fn handle(&self, caller: &Caller, ListRelatedDesigns { proposal }: ListRelatedDesigns) -> Result<RelatedDesigns> {
         let team = self.authorize_proposal(caller, proposal, Permission::Read).await?.team;
         self.charge(caller, Cost::Search)?;
         let own = db::ranking::find_draft(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
@@ -56,12 +56,11 @@ impl Handle<ListRelatedDesigns> for Service {
         let length = text.len() + templates.iter().map(String::len).sum::<usize>();
         let terms = run_cpu(length, move || count_subject(&own.title, &text, &templates)).await?;
 
-        let mut budget = Budget::PERSON.without(own.design);
-        let mut readable = self.load_shelf(caller, team, &own.slug, &DesignFilter::default(), &mut budget).await?;
+        let mut budget = Budget::PERSON.without(own.number);
+        let mut readable = self.load_shelf(caller, team, &own.slug, &DesignFilter::default(), None, &mut budget).await?;
         readable.hide(own.number);
         let best = self.find_alike(&readable, &terms).await?;
-        let numbers: Vec<i32> = best.iter().map(|(number, _)| *number).collect();
-        let lines = db::ranking::list_decision_lines(&self.db, team, &numbers).await?;
+        let lines = self.list_decided(&readable, &best).await?;
         let ids: Vec<_> = lines.iter().map(|line| line.design).collect();
         let mut standings = db::designs::load_standings(&self.db, &ids, Some(caller.account), self.clock.now()).await?;
         let describe = |(number, score): (i32, f64)| {
@@ -83,11 +82,26 @@ impl Handle<ListRelatedDesigns> for Service {
                 score,
             })
         };
-        Ok(best.into_iter().filter_map(describe).take(MAX_SHOWN).collect())
+        let items = best.into_iter().filter_map(describe).take(MAX_SHOWN).collect();
+        Ok(RelatedDesigns { items, incomplete: Incomplete::indexing(readable.behind.len()) })
     }
 }
 
 impl Service {
+    /// Returns enough of the best designs that have a decision, however many undecided ones come before them.
+    async fn list_decided(&self, readable: &Shelf, best: &[(i32, f64)]) -> Result<Vec<DecisionLine>> {
+        let mut decided = Vec::new();
+        for batch in best.chunks(BATCH_SIZE) {
+            let numbers: Vec<i32> = batch.iter().map(|(number, _)| *number).collect();
+            let lines = db::ranking::list_decision_lines(&self.db, readable.team, &numbers).await?;
+            decided.extend(lines.into_iter().filter(|line| line.decided.is_some()));
+            if decided.len() >= MAX_SHOWN {
+                break;
+            }
+        }
+        Ok(decided)
+    }
+
     /// Returns the numbers and scores of the designs that are alike enough, archived ones too, best first.
     async fn find_alike(&self, readable: &Shelf, terms: &[Term]) -> Result<Vec<(i32, f64)>> {
         let range = |term: &Term, limit| StemRange::only(IndexPart::Design, &term.stem, limit);
@@ -116,7 +130,6 @@ impl Service {
         };
         let mut best: Vec<(i32, f64)> = products.into_iter().filter_map(cosine).collect();
         best.sort_by(|one, other| other.1.total_cmp(&one.1).then(other.0.cmp(&one.0)));
-        best.truncate(MAX_CANDIDATES);
         Ok(best)
     }
 }

@@ -8,6 +8,7 @@ use model::search::{FoundComment, HitKind, SearchHit, SearchResult};
 use model::sentence::truncate_quote;
 use model::standing::{Source, Standing};
 use render::LineKind;
+use render::search::snippet::Excerpt;
 use render::search::words;
 use time::{Date, Month, OffsetDateTime};
 use url::form_urlencoded::Serializer;
@@ -55,7 +56,8 @@ impl RowWriter<'_> {
                 row.detail_html = introduce(&row.design.standing, &row.detail_html);
             }
             Subject::Remark { remark, body, quote } => {
-                let hit = self.remark_hit(&row.link, remark, body);
+                let snippet = body.excerpt(self.weights).to_html();
+                let hit = SearchHit { kind: HitKind::Thread, snippet, link: remark_address(&row.link, remark) };
                 (row.title_html, row.link, row.at) = (hit.snippet.clone(), hit.link.clone(), remark.at);
                 row.detail_html = quote.excerpt(self.weights).to_html();
                 row.comment = Some(FoundComment { by: remark.by.clone(), is_review: remark.thread.is_none() });
@@ -129,39 +131,17 @@ impl RowWriter<'_> {
     }
 
     fn passage_hit(&self, design: &str, Passage { place, line, .. }: &Passage) -> SearchHit {
+        let excerpt = line.excerpt(self.weights);
         let (kind, link) = match *place {
-            TextPlace::Accepted => (HitKind::Text, format!("{design}{}", self.fragment(line))),
+            TextPlace::Accepted => (HitKind::Text, format!("{design}{}", fragment(&excerpt))),
             TextPlace::Proposal(number) | TextPlace::ClosedProposal(number) => {
-                (HitKind::Text, format!("{design}/proposals/{number}/read?text=live{}", self.fragment(line)))
+                (HitKind::Text, format!("{design}/proposals/{number}/read?text=live{}", fragment(&excerpt)))
             }
             // The design's page leads with its decisions and its standing risks.
             TextPlace::Decision(_) => (HitKind::Decision, design.to_owned()),
             TextPlace::Refusal(number) => (HitKind::Decision, proposal_address(design, number)),
         };
-        SearchHit { kind, snippet: line.excerpt(self.weights).to_html(), link }
-    }
-
-    /// Returns the fragment from which `app/editor/src/reader/links/search-hits.ts` finds the passage.
-    fn fragment(&self, line: &Marked) -> String {
-        let (excerpt, mut found) = (line.excerpt(self.weights), Vec::new());
-        for word in excerpt.marked() {
-            if !found.contains(&word) {
-                found.push(word);
-            }
-        }
-        let shown = excerpt.first_line();
-        let near: Vec<&str> = words::split(shown).take(NEAR_WORDS).map(|word| &shown[word]).collect();
-        format!("#{}", Serializer::new(String::new()).append_pair("found", &found.join(" ")).append_pair("near", &near.join(" ")).finish())
-    }
-
-    fn remark_hit(&self, design: &str, remark: &IndexedRemark, body: &Marked) -> SearchHit {
-        let link = match (remark.thread, remark.proposal) {
-            (Some(thread), Some((number, false))) => format!("{}?thread={thread}", proposal_address(design, number)),
-            (Some(thread), _) => format!("{design}#thread-{thread}"),
-            (None, Some((number, _))) => format!("{design}/proposals/{number}#review-{}", remark.source),
-            (None, None) => design.to_owned(),
-        };
-        SearchHit { kind: HitKind::Thread, snippet: body.excerpt(self.weights).to_html(), link }
+        SearchHit { kind, snippet: excerpt.to_html(), link }
     }
 
     /// A run without spaces is missing only if all of its pairs are.
@@ -177,6 +157,28 @@ impl RowWriter<'_> {
 
 pub(super) fn design_address(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}")
+}
+
+pub(super) fn remark_address(design: &str, remark: &IndexedRemark) -> String {
+    match (remark.thread, remark.proposal) {
+        (Some(thread), Some((number, false))) => format!("{}?thread={thread}", proposal_address(design, number)),
+        (Some(thread), _) => format!("{design}#thread-{thread}"),
+        (None, Some((number, _))) => format!("{design}/proposals/{number}#review-{}", remark.source),
+        (None, None) => design.to_owned(),
+    }
+}
+
+/// Returns the fragment from which `app/editor/src/reader/links/search-hits.ts` finds the passage.
+pub(super) fn fragment(excerpt: &Excerpt<'_>) -> String {
+    let mut found = Vec::new();
+    for word in excerpt.marked() {
+        if !found.contains(&word) {
+            found.push(word);
+        }
+    }
+    let shown = excerpt.first_line();
+    let near: Vec<&str> = words::split(shown).take(NEAR_WORDS).map(|word| &shown[word]).collect();
+    format!("#{}", Serializer::new(String::new()).append_pair("found", &found.join(" ")).append_pair("near", &near.join(" ")).finish())
 }
 
 pub(super) fn decision_words(line: &DecisionLine) -> Option<String> {

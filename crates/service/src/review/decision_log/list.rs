@@ -8,6 +8,7 @@ use model::decision_log::{DecisionList, DecisionRow, Outcome, Week};
 use model::origin::ImportFacts;
 use model::page::Page;
 use model::role::Permission;
+use model::search::Incomplete;
 use model::sentence::truncate_quote;
 use model::standing::Stage;
 use model::status::Status;
@@ -58,7 +59,10 @@ impl Handle<ListDecisionRows> for Service {
         let items = decisions.iter().map(|decision| write_row(decision, &filter, teams.len() > 1)).collect();
         let chart = if after.is_none() { Some(self.chart_decisions(caller.account, &teams).await?) } else { None };
         let chart = chart.filter(|chart| chart.weeks.iter().map(Week::total).sum::<u32>() >= MIN_CHARTED);
-        Ok(DecisionList { page: Page { items, next }, total, chart })
+        // An imported decision is found by its first sentence, which comes from the search index.
+        let unindexed = if filter.is_empty() { 0 } else { db::ranking::count_unindexed_imports(&self.db, &teams, caller.account).await? };
+        let incomplete = Incomplete::indexing(usize::try_from(unindexed).unwrap_or_default());
+        Ok(DecisionList { page: Page { items, next }, total, chart, incomplete })
     }
 }
 

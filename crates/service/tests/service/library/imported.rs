@@ -12,6 +12,7 @@ use model::account::Caller;
 use model::decision_log::Week;
 use model::origin::ImportFacts;
 use model::proposal::ClosedAs;
+use model::search::Incomplete;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, read};
@@ -76,9 +77,13 @@ async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgP
     let found = world.service.call(&world.vi, search).await.unwrap();
     assert_eq!(found.items.iter().map(|result| result.detail_html.as_str()).collect::<Vec<_>>(), [SENTENCE; 5]);
 
-    sqlx::query("update search_texts set first_sentence = null, is_current = false").execute(&world.db).await.unwrap();
-    index(&world).await;
-    assert_eq!(facts(&world, 5).await.summary, SENTENCE, "what an earlier release indexed is indexed again");
+    let decisions = async || {
+        let request = read::<ListDecisionRows>(json!({ "team": SLUG, "search": "anything" })).unwrap();
+        world.service.call(&world.vi, request).await.unwrap().incomplete
+    };
+    assert_eq!(decisions().await, None);
+    sqlx::query("delete from search_texts").execute(&world.db).await.unwrap();
+    assert_eq!(decisions().await, Incomplete::indexing(5), "the list of decisions searches these sentences");
 }
 
 #[testkit::test]

@@ -18,6 +18,7 @@ use sqlx::PgPool;
 use testkit::world::{SLUG, World, invalid_field, read};
 
 mod backlog;
+mod incomplete;
 mod index;
 mod related;
 mod restricted;
@@ -275,7 +276,7 @@ async fn in_rest_search_needs_every_word_and_query_ranks(db: PgPool) {
     let world = library(db).await;
     let list = async |fields| world.service.call(&world.vi, read::<QueryDesigns>(fields).unwrap()).await;
     let by_search = list(json!({ "team": SLUG, "search": "vault walrus" })).await;
-    assert!(matches!(by_search, Ok(DesignListing::Listed(page)) if page.items.is_empty()));
+    assert!(matches!(by_search, Ok(DesignListing::Matched(page, None)) if page.items.is_empty()));
     let by_query = list(json!({ "team": SLUG, "query": "vault walrus" })).await;
     assert!(matches!(by_query, Ok(DesignListing::Ranked(results)) if results.total == 1));
     assert_eq!(invalid_field(list(json!({ "team": SLUG, "query": "a", "search": "b" })).await.map(drop)), "query");

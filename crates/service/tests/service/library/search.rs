@@ -41,12 +41,36 @@ async fn every_word_must_match_as_a_prefix(db: PgPool) {
 }
 
 #[testkit::test]
-async fn titles_rank_above_headings_and_headings_above_text(db: PgPool) {
+async fn a_word_is_found_by_any_start_and_never_by_another_form(db: PgPool) {
     let world = World::new(db).await;
-    import(&world, "First", "Words about retries.\n").await;
-    import(&world, "Second", "# Retries\n\nWords.\n").await;
+    import(&world, "Ledger", "We keep retrying, because running operators say so. See ADR-0009, v1.29, 10.42.7.19 and C++.\n").await;
+    for words in ["retry", "retryi", "runn", "operato", "we so because", "adr-0009", "000", "v1", "v1.29", "10.42", "c++"] {
+        assert_eq!(matching_numbers(&world, words).await, [1], "{words}");
+    }
+    for words in ["retries", "runs", "operation", "kept", "what we keep"] {
+        assert_eq!(matching_numbers(&world, words).await, [0_i32; 0], "{words}");
+    }
+}
+
+#[testkit::test]
+async fn a_word_is_found_wherever_in_its_ending_the_typing_stops(db: PgPool) {
+    let world = World::new(db).await;
+    let words = ["organizational", "visibility", "hopefully", "mechanism", "directly", "committed", "dying"];
+    import(&world, "Words", &words.join(" ")).await;
+    for word in words {
+        for start in (2..=word.len()).map(|end| &word[..end]) {
+            assert_eq!(matching_numbers(&world, start).await, [1], "{start}");
+        }
+    }
+}
+
+#[testkit::test]
+async fn titles_rank_above_texts_and_frequent_words_above_rare_ones(db: PgPool) {
+    let world = World::new(db).await;
     import(&world, "Retries", "Words.\n").await;
-    assert_eq!(matching_numbers(&world, "retr").await, [3, 2, 1]);
+    import(&world, "Second", &"Words about retries.\n\n".repeat(9)).await;
+    import(&world, "Third", "Words about retries.\n").await;
+    assert_eq!(matching_numbers(&world, "retr").await, [1, 2, 3]);
 }
 
 #[testkit::test]
@@ -65,7 +89,7 @@ async fn a_number_finds_its_design_before_all_that_mention_it(db: PgPool) {
 #[testkit::test]
 async fn the_best_passage_is_shown_escaped_with_marks(db: PgPool) {
     let world = World::new(db).await;
-    import(&world, "Ledger", "# One\n\nNothing here.\n\n# Two\n\nA <b>needle</b> & 'hay'.\n").await;
+    import(&world, "Ledger", "# One\n\nNothing here.\n\n# Two\n\nA `<b>needle</b>` & 'hay'.\n").await;
     let snippet = search(&world, "needle").await.items.remove(0).hits.remove(0).snippet;
     assert!(snippet.contains("A &lt;b&gt;<mark>needle</mark>&lt;/b&gt; &amp; &#39;hay&#39;."), "{snippet}");
 
@@ -148,12 +172,8 @@ async fn when_a_proposal_is_closed_the_accepted_text_is_found_again(db: PgPool) 
 async fn results_are_paginated_without_duplicates(db: PgPool) {
     let world = World::new(db).await;
     sqlx::query(
-        "with made as (
-             insert into designs (id, team, number, title, state, created_at, changed_at)
-             select gen_random_uuid(), $1, n, 'Queue ' || n, 'proposed', now(), now() from generate_series(1, 120) as n
-             returning id, team, title
-         )
-         insert into search_sections (design, ordinal, team, heading, body) select id, 0, team, title, '' from made",
+        "insert into designs (id, team, number, title, state, created_at, changed_at)
+         select gen_random_uuid(), $1, n, 'Queue ' || n, 'proposed', now(), now() from generate_series(1, 120) as n",
     )
     .bind(world.team.0)
     .execute(&world.db)
@@ -174,18 +194,22 @@ async fn results_are_paginated_without_duplicates(db: PgPool) {
 }
 
 #[testkit::test]
-async fn a_long_section_is_indexed_whole_in_rows_of_a_hundred_kilobytes(db: PgPool) {
+async fn a_long_section_is_indexed_whole(db: PgPool) {
     let world = World::new(db).await;
-    // Uses emoji, so that the cut falls inside a character.
     let long = "💡 ".repeat(30_000);
     import(&world, "Long", &format!("# One\n\nearly {long} late\n\n# Two\n\nafterwards\n")).await;
-    for words in ["early", "late", "one late", "afterwards"] {
+    for words in ["early", "late", "one late", "early late", "afterwards"] {
         assert_eq!(matching_numbers(&world, words).await, [1], "{words}");
     }
-    let largest: i32 = sqlx::query_scalar("select max(octet_length(body)) from search_sections").fetch_one(&world.db).await.unwrap();
-    assert!((99_990..=100_000).contains(&largest), "{largest}");
-    let rows: i64 = sqlx::query_scalar("select count(*) from search_sections").fetch_one(&world.db).await.unwrap();
-    assert_eq!(rows, 4, "the title, two rows for the long section and one for the short");
+}
+
+#[testkit::test(slow)]
+async fn a_word_is_found_after_more_distinct_words_than_the_index_holds(db: PgPool) {
+    let world = World::new(db).await;
+    let hashes: Vec<String> = (0..50_000).map(|number| format!("x{number}")).collect();
+    import(&world, "Hashes", &format!("{}\n\nA kestrel.\n", hashes.join(" "))).await;
+    world.service.rank_due_designs().await.unwrap();
+    assert_eq!((matching_numbers(&world, "kestrel").await, matching_numbers(&world, "osprey").await), (vec![1], vec![]));
 }
 
 #[testkit::test]
@@ -242,10 +266,12 @@ async fn words_are_found_in_scripts_without_spaces(db: PgPool) {
 #[testkit::test]
 async fn a_text_without_spaces_is_found_as_it_is_now(db: PgPool) {
     let world = World::new(db).await;
-    import(&world, "Orders", "# One\n\n使用消息队列\n\n# Two\n\n保存数据\n").await;
-    world.service.rank_due_designs().await.unwrap();
-    let edit = "update search_sections set body = '使用缓存' where ordinal = 1; delete from search_sections where ordinal = 2";
-    sqlx::raw_sql(edit).execute(&world.db).await.unwrap();
+    let proposal = world.draft_proposal().await;
+    for text in ["# One\n\n使用消息队列\n\n# Two\n\n保存数据\n", "# One\n\n使用缓存\n"] {
+        world.write(&world.ada, proposal, text).await;
+        world.at(world.service.clock().now() + Duration::MINUTE).service.index_due_texts().await.unwrap();
+        world.service.rank_due_designs().await.unwrap();
+    }
     for (words, count) in [("缓存", 1), ("队列", 0), ("数据", 0)] {
         assert_eq!(matching_numbers(&world, words).await.len(), count, "{words}");
     }

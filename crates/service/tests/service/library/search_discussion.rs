@@ -79,6 +79,17 @@ async fn after_a_merge_the_text_the_decision_and_the_thread_open_on_the_design(d
 }
 
 #[testkit::test]
+async fn a_section_of_an_amendment_has_its_new_and_its_unchanged_lines(db: PgPool) {
+    let world = World::new(db).await;
+    world.service.call(&world.ada, MergeProposal::new(world.approved_proposal().await, 1)).await.unwrap();
+    let change = CreateProposal { team: SLUG.into(), number: 1, title: "A change".into(), why: String::new() };
+    let (second, _) = world.service.call(&world.ada, change).await.unwrap();
+    world.write(&world.ada, second, &TEXT.replace("entries.", "entries.\n\nIt has shards.")).await;
+    let link = "/proposals/2/read#found=entries+shards&near=One+table+holds+the+entries".to_owned();
+    assert_eq!(places(&world, "shards entries").await, [(HitKind::Text, link)]);
+}
+
+#[testkit::test]
 async fn the_reason_of_a_rejection_is_found_until_it_is_reopened(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -103,16 +114,15 @@ async fn texts_rank_above_threads_and_only_readers_find_a_restricted_thread(db: 
     assert_eq!(list_designs(&world.service, &world.ada, SLUG, filter).await.unwrap().items.len(), 2);
 }
 
-/// 120 designs have the word in a comment, the first 80 in 60 sections each, which is too many to rank, and the first 30 in the title.
+/// 120 designs have the word in a comment, the first 80 in their text, and the first 30 in the title.
 const EVERYWHERE: &str = "
-    insert into designs (id, team, number, title, created_at, changed_at)
-    select gen_random_uuid(), id, n, case when n <= 30 then 'Queue' else 'Other' end, now(), now() - n * interval '1 hour'
+    insert into designs (id, team, number, title, version, created_at, changed_at)
+    select gen_random_uuid(), id, n, case when n <= 30 then 'Queue' else 'Other' end, (n <= 80)::integer, now(), now() - n * interval '1 hour'
     from teams, generate_series(1, 120) as n where slug = 'payments';
-    insert into search_sections (design, ordinal, team, heading, body)
-    select id, n, team, '', 'A queue.' from designs, generate_series(1, 60) as n where number <= 80;
+    insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
+    select id, 1, title, 'A queue.', '', '[]', '', '', now() from designs where number <= 80;
     insert into threads (id, team, design, kind, created_at) select id, team, id, 'question', now() from designs;
-    insert into comments (id, thread, body, created_at) select id, id, 'Which queue?', now() from threads;
-    delete from search_queue";
+    insert into comments (id, thread, body, created_at) select id, id, 'Which queue?', now() from threads";
 
 #[testkit::test]
 async fn pages_list_each_design_once_titles_first_and_threads_last(db: PgPool) {
@@ -126,6 +136,7 @@ async fn pages_list_each_design_once_titles_first_and_threads_last(db: PgPool) {
         after = page.next;
     }
     numbers[..30].sort_unstable();
+    numbers[30..80].sort_unstable();
     numbers[80..].sort_unstable();
     assert_eq!((numbers, after), ((1..=120).collect::<Vec<_>>(), None));
 }

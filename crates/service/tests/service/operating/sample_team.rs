@@ -73,7 +73,7 @@ async fn assert_past(world: &World, visitor: &Caller) {
     assert!(count(world, "decisions where merged_at between now() - interval '11 weeks' and now() - interval '1 week'").await >= 5);
     assert_eq!(count(world, "checkpoints where ended_at > now() - interval '1 hour'").await, 0);
     let proposal = first_proposal(world, visitor, 3).await;
-    let earlier = world.service.call(visitor, ListRelatedDesigns { proposal }).await.unwrap();
+    let earlier = world.service.call(visitor, ListRelatedDesigns { proposal }).await.unwrap().items;
     assert!([7, 8].iter().all(|number| earlier.iter().any(|design| design.number == *number)), "{earlier:?}");
 }
 

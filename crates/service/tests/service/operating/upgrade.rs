@@ -125,7 +125,7 @@ async fn format_0061_stops_the_connections_of_leavers_and_masks_erased_authors(d
         [null, null, false, true]
     ]);
     assert_eq!(connections.iter().map(|connection| shown(json!(connection))).collect::<Value>(), expected);
-    let reasons = "select why from proposals union select why from decision_log union select body from search_passages";
+    let reasons = "select why from proposals union select why from decision_log";
     let reasons: Vec<String> = sqlx::query_scalar(reasons).fetch_all(&world.db).await.unwrap();
     assert_eq!(reasons, ["Changed in the file Bo.md, by Ada, Bo Lee and former member."]);
 }

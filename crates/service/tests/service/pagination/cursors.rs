@@ -13,8 +13,8 @@ proptest! {
     }
 
     #[test]
-    fn a_rank_round_trips_exactly(rank in 0_f32..10.0, id: u128) {
-        prop_assert_eq!(parse_rank(&rank_cursor(rank, Uuid::from_u128(id))), Ok((rank, Uuid::from_u128(id))));
+    fn a_rank_round_trips_exactly(position: (i32, i32)) {
+        prop_assert_eq!(parse_rank(&rank_cursor(position)), Ok(position));
     }
 
     #[test]

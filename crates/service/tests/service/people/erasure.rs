@@ -97,6 +97,7 @@ async fn only_decisions_keep_the_name_and_do_not_show_it(db: PgPool) {
     let (team, number) = (SLUG.to_owned(), 1);
     let record = || world.service.call(&world.vi, GetDecision { team: team.clone(), number, version: 1 });
     assert!(record().await.unwrap().gate.requirements.iter().any(|requirement| requirement.why.contains(NAME)));
+    world.service.rank_due_designs().await.unwrap();
     assert!(tables_with(&world.db, "quax").await.len() >= 5);
     assert_eq!(invalid_field(erase(&world, &operator, &quax, "yes").await), "confirm");
     erase(&world, &operator, &quax, " Quax@example.org").await.unwrap();
@@ -211,6 +212,15 @@ async fn commits_and_links_cannot_give_a_person_a_colleague_s_name_or_push_out_t
     erase(&world, &operator, &quax, EMAIL).await.unwrap();
     let decision = world.service.call(&world.ada, GetDecision { team: SLUG.into(), number: 2, version: 2 }).await.unwrap();
     assert_eq!(json!(decision)["why"], "Changed in the file cache.md, by Cy and former member.");
+}
+
+#[testkit::test]
+async fn a_name_that_was_just_typed_into_a_draft_is_in_the_plan(db: PgPool) {
+    let (world, quax, _) = world_with_quax(db).await;
+    let proposal = world.draft_proposal().await;
+    world.write(&world.ada, proposal, &format!("{TEXT}\nAsk {LATER_NAME}.\n")).await;
+    world.service.rank_due_designs().await.unwrap();
+    assert_eq!(world.service.plan_erasure(quax.account, None).await.unwrap().still_named_in, ["payments/D-2"]);
 }
 
 #[testkit::test]

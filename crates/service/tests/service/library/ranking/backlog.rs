@@ -22,8 +22,8 @@ async fn a_search_indexes_what_it_needs_first_and_hands_the_rest_to_the_backgrou
     assert_eq!((numbers(&world, "osprey").await, count(&world, "search_texts").await), (vec![6], 2), "after an import");
 
     run_without_deadlock(&world.db, "truncate search_texts, search_remarks, search_postings, search_queue").await;
-    assert_eq!((search(&world, "kestrel").await.total, count(&world, "search_queue").await), (2, 1), "after an upgrade");
-    assert_eq!((search(&world, "kestrel").await.total, count(&world, "search_texts").await), (3, 3));
+    assert_eq!((search(&world, "kestrel").await.total, count(&world, "search_texts").await), (2, 2), "after an upgrade");
+    assert_eq!((search(&world, "kestrel").await.total, count(&world, "search_texts").await), (3, 4));
     assert_eq!(numbers(&world, "D-4").await, [4]);
 }
 

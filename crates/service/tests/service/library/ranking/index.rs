@@ -140,11 +140,13 @@ async fn edits_leave_the_postings_that_a_new_index_has_and_deleting_leaves_none(
 #[testkit::test(own_database)]
 async fn after_an_upgrade_or_a_restore_search_answers_while_the_index_is_built(db: PgPool) {
     let world = library(db).await;
+    draft(&world, "Too large for a search to index", &"Some words. ".repeat(17_000)).await;
+    world.service.rank_due_designs().await.unwrap();
     let before = search(&world, "queue of letters").await;
     run_without_deadlock(&world.db, "truncate search_texts, search_remarks, search_postings, search_queue").await;
     assert_eq!(numbers(&world, "where is the gateway?").await, [1]);
     assert_eq!(search(&world, "gatewy ").await.corrections, [], "a design that is not indexed yet may have the word");
-    assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(9), Ok(0)));
+    assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(1), Ok(0)));
     assert_eq!(search(&world, "queue of letters").await, before);
 }
 
@@ -219,17 +221,6 @@ async fn both_searches_find_the_last_word_of_a_very_long_text(db: PgPool) {
     let world = World::new(db).await;
     let paragraph = format!("{}\r\n\r\n", "Reconciliation notwithstanding. ".repeat(100));
     draft(&world, "Long", &format!("\u{feff}# Long\r\n\r\n{}A kestrel.\r\n", paragraph.repeat(1_600))).await;
-    assert_eq!(matching_numbers(&world, "kestrel").await, [1], "as soon as it is created");
     world.service.rank_due_designs().await.unwrap();
     assert_eq!((numbers(&world, "kestrel").await, matching_numbers(&world, "kestrel").await), (vec![1], vec![1]));
-}
-
-#[testkit::test]
-async fn what_an_older_process_indexed_gets_its_sections(db: PgPool) {
-    let world = World::new(db).await;
-    draft(&world, "Birds", "A kestrel.").await;
-    world.service.rank_due_designs().await.unwrap();
-    sqlx::raw_sql("delete from search_sections; update search_texts set is_current = false").execute(&world.db).await.unwrap();
-    assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(1), Ok(0)));
-    assert_eq!(matching_numbers(&world, "kestrel").await, [1]);
 }

@@ -29,7 +29,7 @@ pub(super) async fn decide(world: &World) -> ProposalId {
 }
 
 pub(super) async fn related(world: &World, proposal: ProposalId) -> Vec<EarlierDecision> {
-    world.service.call(&world.vi, ListRelatedDesigns { proposal }).await.unwrap()
+    world.service.call(&world.vi, ListRelatedDesigns { proposal }).await.unwrap().items
 }
 
 #[testkit::test]

@@ -28,7 +28,9 @@ async fn answers(world: &World, proposal: ProposalId) -> Vec<String> {
         let page = browse(world, typed, DesignFilter::default()).await;
         let rest = read::<QueryDesigns>(json!({ "team": SLUG, "query": typed })).unwrap();
         let rest = world.service.call(&world.vi, rest).await.unwrap();
-        answers.push(json!([search(world, typed).await, page, rest]).to_string());
+        let every_word = read::<QueryDesigns>(json!({ "team": SLUG, "search": typed })).unwrap();
+        let every_word = world.service.call(&world.vi, every_word).await.unwrap();
+        answers.push(json!([search(world, typed).await, page, rest, every_word]).to_string());
     }
     answers
 }

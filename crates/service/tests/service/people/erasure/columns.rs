@@ -34,7 +34,6 @@ const ERASED: &str = "
     returned_edits: outsiders
     reviews: via
     revisions: note note_via via
-    search_passages: body words
     search_postings: stem
     search_remarks: stems
     security_events: address detail
@@ -72,7 +71,6 @@ const LISTED: &str = "
     retired_risks: reason
     reviews: dismiss_reason summary
     revisions: note text
-    search_sections: body heading
     shares: answer
     sources: path
     summaries: corrected_words words
@@ -90,7 +88,6 @@ const COPIES: &str = "
     carried_names: key
     conflicts: passage spot theirs
     corrected_decisions: text
-    designs: title_words
     comments: changes
     drafts: changes edits quote quote_after quote_before surroundings surroundings
     exchanged_texts: text
@@ -104,8 +101,6 @@ const COPIES: &str = "
     reading_lists: sections
     review_requests: components
     revisions: architecture_errors pictures sections state title
-    search_passages: heading
-    search_sections: words
     search_texts: first_sentence opening stems texts
     snapshots: state
     sources: pictures text

@@ -134,7 +134,7 @@ impl Reader<'_> {
         let rows = [self.rows("", false).await, self.rows("", true).await].concat();
         let listing = self.call(read::<QueryDesigns>(json!({ "team": SLUG })).unwrap()).await;
         let items = json!(DesignList::from(listing));
-        let related = self.call(ListRelatedDesigns { proposal: self.story.draft }).await;
+        let related = self.call(ListRelatedDesigns { proposal: self.story.draft }).await.items;
         for life in self.lives() {
             let row = rows.iter().find(|row| row.key == format!("D-{}", life.number)).unwrap();
             assert_eq!((row.stage.unwrap().label(), text(&row.line)), (life.label(), self.line(life)));

@@ -1,39 +1,10 @@
-//! The full-text index of designs.
+//! Tells which texts have been edited since their designs' titles and backlinks were read from them.
 
 use model::ids::{DesignId, ProposalId, TeamId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
 use crate::Writer;
-
-mod query;
-
-pub use query::{RankedDesign, SearchPlace, SearchQuery, SearchTier, list_places, list_ranked};
-
-/// Writes a design's index rows, each a heading and a body. Unchanged rows are skipped, because full-text rows are expensive to write.
-pub async fn replace_sections(db: &mut Writer, team: TeamId, design: DesignId, title: &str, rows: &[(String, String)]) -> sqlx::Result<()> {
-    // Row 0 is the title, which only processes from before format 0051 read there.
-    let all = std::iter::once((title, "")).chain(rows.iter().map(|(heading, body)| (heading.as_str(), body.as_str())));
-    let (headings, bodies): (Vec<&str>, Vec<&str>) = all.unzip();
-    sqlx::query!(
-        "
-        with surplus as (delete from search_sections where design = $1 and ordinal >= cardinality($3::text[]))
-        insert into search_sections (design, ordinal, team, heading, body)
-        select $1, place::integer - 1, $2, heading, body
-        from unnest($3::text[], $4::text[]) with ordinality as rows (heading, body, place)
-        on conflict (design, ordinal) do update
-        set heading = excluded.heading, body = excluded.body
-        where (search_sections.heading, search_sections.body) is distinct from (excluded.heading, excluded.body)
-        ",
-        design.0,
-        team.0,
-        &headings as &[&str],
-        &bodies as &[&str],
-    )
-    .execute(&mut **db)
-    .await?;
-    Ok(())
-}
 
 /// A document whose latest text is not indexed yet.
 pub struct UnindexedDocument {
@@ -107,7 +78,7 @@ pub async fn mark_indexed(db: &mut Writer, document: ProposalId, seq: i64, now: 
     Ok(())
 }
 
-/// The source of a design's index rows.
+/// The text that gives a design its title and backlinks.
 #[derive(Debug, PartialEq, Eq)]
 pub struct IndexSource {
     pub team: TeamId,
