@@ -36,9 +36,6 @@ pub async fn check(settings: &AddressConfig, database: Option<&str>) -> Result<V
     let response = probe::send(request).await.map_err(|reason| lost(&format!("fails ({reason})")))?;
     match response.status() {
         StatusCode::SWITCHING_PROTOCOLS => {}
-        StatusCode::NOT_FOUND => {
-            return Ok(Verdict::Warning(format!("{url} is ready, but websockets were not tried: an older Quorum seems to run there.")));
-        }
         StatusCode::FORBIDDEN => {
             return Err(format!(
                 "{url} refuses websockets from its own pages. Restart the server with this QUORUM_PUBLIC_URL, and let any proxy pass on \

@@ -59,7 +59,7 @@ async fn check_tells_apart_what_else_may_answer_at_the_address() {
     }
     Report::of(&mut check("")).await.says("wrong address", &["cannot be reached", "QUORUM_LISTEN"]);
     let only_ready = Router::new().route("/readyz", get(async || "ready"));
-    report("", &serve(only_ready.clone()).await).await.says("warning address", &["older Quorum"]);
+    report("", &serve(only_ready.clone()).await).await.says("wrong address", &["gets the response 404"]);
     let hangs_up = only_ready.fallback(async || (StatusCode::SWITCHING_PROTOCOLS, [("connection", "upgrade"), ("upgrade", "websocket")]));
     report("", &serve(hangs_up).await).await.says("wrong address", &["is cut off", "Upgrade"]);
 }
