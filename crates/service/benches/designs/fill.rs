@@ -99,8 +99,8 @@ async fn insert_designs(db: &PgPool, team: TeamId, people: &[Uuid], first: usize
         texts.push(sections.join("\n\n"));
         titles.push(title);
     }
-    let insert = "insert into designs (id, team, number, title, owner, state, created_at, changed_at, archived_at)
-        select id, $1, number, title, owner,
+    let insert = "insert into designs (id, team, number, title, owner, version, state, created_at, changed_at, archived_at)
+        select id, $1, number, title, owner, 1,
             (array['proposed', 'accepted', 'implemented', 'superseded', 'withdrawn'])[1 + number % 5], now(),
             now() - (hashint4(number) & 8388607) * interval '1 second', case when number % 50 = 0 then now() end
         from unnest($2::uuid[], $3::int[], $4::text[], $5::uuid[]) as made (id, number, title, owner)";
