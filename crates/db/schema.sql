@@ -1,4 +1,4 @@
--- The schema after migrations/0093_ended_access.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0096_one_search_index.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -50,39 +50,6 @@ CREATE FUNCTION ask_again(team uuid) RETURNS void
     )
 $$;
 
-CREATE FUNCTION fold(words text) RETURNS text
-    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
-    AS $$
-    select case
-        when octet_length(words) = length(words) then lower(words)
-        else normalize(
-            replace(replace(replace(replace(
-                lower(translate(
-                    regexp_replace(normalize(words, nfd), '[\u0300-\u036f\u05b0-\u05bd\u064b-\u0652]', '', 'g'),
-                    'ŁłØøĐđÐðĦħıςẞÆŒÞ', 'llooddddhhiσßæœþ'
-                )),
-            'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'),
-            nfc
-        )
-    end
-$$;
-
-CREATE FUNCTION unspaced_letters() RETURNS text
-    LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    RETURN '\u0e01-\u0e3a\u0e40-\u0e4e\u0e81-\u0ece\u0edc-\u0edf\u1000-\u103f\u1100-\u11ff\u1780-\u17d3\u3005-\u3007\u3041-\u3096\u309d-\u309f\u30a1-\u30fa\u30fc-\u30ff\u3131-\u318e\u31f0-\u31ff\u3400-\u4dbf\u4e00-\u9fff\uac00-\ud7a3\uf900-\ufaff\uff66-\uff9f\U00020000-\U000323af'::text;
-
-CREATE FUNCTION has_unspaced(words text) RETURNS boolean
-    LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    RETURN ((octet_length(words) <> length(words)) AND (words ~ (('['::text || unspaced_letters()) || ']'::text)));
-
-CREATE FUNCTION letter_pairs(words text) RETURNS tsvector
-    LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    RETURN (SELECT (COALESCE(string_agg((((spelled.letter || rtrim(spelled.following)) || ':'::text) || LEAST(spelled.place, (16383)::bigint)), ' '::text), ''::text))::tsvector AS "coalesce" FROM (SELECT letters.letter, lead(letters.letter, 1, ' '::text) OVER (ORDER BY letters.place) AS following, letters.place FROM string_to_table(regexp_replace(letter_pairs.words, (('[^'::text || unspaced_letters()) || ']+'::text), ' '::text, 'g'::text), NULL::text) WITH ORDINALITY letters(letter, place)) spelled WHERE (spelled.letter <> ' '::text));
-
-CREATE FUNCTION search_words(words text) RETURNS tsvector
-    LANGUAGE sql IMMUTABLE PARALLEL SAFE
-    RETURN CASE WHEN has_unspaced(words) THEN (letter_pairs(fold(words)) || to_tsvector('simple'::regconfig, regexp_replace(fold(words), (('['::text || unspaced_letters()) || '\u3000-\u303f\u30fb\uff01-\uff0f\uff1a-\uff20./:@_<>&~+-]+'::text), ' '::text, 'g'::text))) ELSE to_tsvector('simple'::regconfig, translate(fold(words), './:@_-<>&~+'::text, '           '::text)) END;
-
 CREATE TABLE designs (
     id uuid NOT NULL,
     team uuid NOT NULL,
@@ -102,7 +69,6 @@ CREATE TABLE designs (
     labels text[] DEFAULT '{}'::text[] NOT NULL,
     kind text,
     restricted boolean DEFAULT false NOT NULL,
-    title_words tsvector GENERATED ALWAYS AS (search_words(title)) STORED NOT NULL,
     passes boolean DEFAULT false NOT NULL,
     moved_to uuid,
     title_follows boolean DEFAULT false NOT NULL,
@@ -241,7 +207,7 @@ CREATE TABLE inbox (
     put_away boolean DEFAULT false NOT NULL,
     chat_since timestamp with time zone,
     mailed_as uuid,
-    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text])))
+    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text, 'recheck'::text])))
 );
 
 CREATE FUNCTION decision_stands(entry inbox) RETURNS boolean
@@ -335,23 +301,21 @@ begin
 end
 $$;
 
-CREATE FUNCTION find_keepers(of_team uuid) RETURNS void
-    LANGUAGE sql
+CREATE FUNCTION fold(words text) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
     AS $$
-    with changes as (
-        select entry::jsonb -> 'what' ->> 'id' as connection, entry::jsonb -> 'what' ->> 'was' as was, nth, accounts.id as account
-        from audit join accounts on accounts.id::text = entry::jsonb -> 'by' ->> 'id'
-        where team = of_team and strpos(entry, '"connection_changed"') > 0
-            and exists (select from connections where team = of_team and added_by is null)
-    ), people as (
-        select connection, (array_agg(account) filter (where was = 'added'))[1] as adder,
-            (array_agg(account order by nth desc) filter (where was in ('added', 'given a new token')))[1] as keeper
-        from changes
-        group by connection
-    )
-    update connections set added_by = adder, taken_over_by = nullif(coalesce(taken_over_by, keeper), adder)
-    from people
-    where people.connection = connections.id::text and added_by is null
+    select case
+        when octet_length(words) = length(words) then lower(words)
+        else normalize(
+            replace(replace(replace(replace(
+                lower(translate(
+                    regexp_replace(normalize(words, nfd), '[\u0300-\u036f\u05b0-\u05bd\u064b-\u0652]', '', 'g'),
+                    'ŁłØøĐđÐðĦħıςẞÆŒÞ', 'llooddddhhiσßæœþ'
+                )),
+            'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'),
+            nfc
+        )
+    end
 $$;
 
 CREATE FUNCTION forget_postings() RETURNS trigger
@@ -494,54 +458,6 @@ CREATE FUNCTION import_facts(design designs) RETURNS jsonb
     where sources.design = ($1).id and ($1).imported_at is not null
 $_$;
 
-CREATE FUNCTION index_closing() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    delete from search_passages where proposal = new.id;
-    insert into search_passages (design, team, proposal, body)
-    select id, team, new.id, coalesce(new.close_reason, '') from designs where id = new.design and new.closed_as is not null;
-    return null;
-end
-$$;
-
-CREATE FUNCTION index_comment() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    insert into search_passages (design, team, comment, body)
-    select design, team, new.id, new.body from threads where id = new.thread
-    on conflict (comment) where comment is not null do update set body = excluded.body;
-    return null;
-end
-$$;
-
-CREATE FUNCTION index_decision() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    insert into search_passages (design, team, proposal, body)
-    select id, team, new.proposal, concat_ws(E'\n', coalesce(new.corrected_summary, new.summary), without_authors(new.why, new.erased_names))
-    from designs where id = new.design
-    on conflict (proposal) where proposal is not null do update set body = excluded.body;
-    return null;
-end
-$$;
-
-CREATE FUNCTION index_section() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    if tg_op = 'UPDATE' then
-        delete from search_passages where design = new.design and ordinal = new.ordinal;
-    end if;
-    if has_unspaced(new.heading || new.body) then
-        insert into search_passages (design, team, ordinal, heading, body) values (new.design, new.team, new.ordinal, new.heading, new.body);
-    end if;
-    return null;
-end
-$$;
-
 CREATE TABLE invitations (
     id uuid NOT NULL,
     team uuid NOT NULL,
@@ -586,7 +502,6 @@ CREATE TABLE pull_requests (
     state text NOT NULL,
     repository text NOT NULL,
     head text NOT NULL,
-    pipeline bigint DEFAULT 0 NOT NULL,
     names_other_team boolean NOT NULL,
     posted text,
     changed_at timestamp with time zone NOT NULL,
@@ -608,7 +523,7 @@ CREATE FUNCTION is_paused(reason text, detail jsonb, proposal_state text, design
     LANGUAGE sql IMMUTABLE
     AS $$
     select design_state in ('superseded', 'withdrawn') and (
-        reason = 'follow_up' or proposal_state in ('draft', 'in_review')
+        reason in ('follow_up', 'recheck') or proposal_state in ('draft', 'in_review')
             and (reason not in ('mentioned', 'access_asked', 'access_given', 'reader_joined') or detail ? 'look')
     )
 $$;
@@ -701,24 +616,6 @@ CREATE FUNCTION is_uncounted_machine(design designs, account uuid) RETURNS boole
     )
 $$;
 
-CREATE FUNCTION keep_browser_approvals() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    new.policy = jsonb_build_object('browser_approvals', old.policy -> 'browser_approvals') || new.policy;
-    return new;
-end
-$$;
-
-CREATE FUNCTION keep_comment_days() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    new.policy = jsonb_build_object('comment_days', old.policy -> 'comment_days') || new.policy;
-    return new;
-end
-$$;
-
 CREATE FUNCTION keep_other_names() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -775,18 +672,6 @@ CREATE FUNCTION later_copies(design uuid) RETURNS TABLE(id uuid, moves integer)
     select id, moves from copies
 $_$;
 
-CREATE FUNCTION leading_words(amended designs) RETURNS TABLE(words text, amended_on date)
-    LANGUAGE sql STABLE
-    AS $$
-    select coalesce(summaries.words, nullif(coalesce(decided.summary, decided.why), ''), proposals.title),
-        case when summaries.words is null then (decided.at at time zone usable_zone(teams.time_zone))::date end
-    from written_decisions as decided
-    join proposals on proposals.id = decided.proposal
-    join teams on teams.id = amended.team
-    left join summaries on summaries.design = amended.id and summaries.version = amended.version
-    where previous_version(amended.id, amended.version) > 0 and decided.design = amended.id and decided.version = amended.version
-$$;
-
 CREATE FUNCTION log_bytes(of_document uuid) RETURNS bigint
     LANGUAGE sql STABLE
     AS $$
@@ -800,18 +685,6 @@ CREATE FUNCTION main_proposal(of_design uuid) RETURNS uuid
     LANGUAGE sql STABLE
     AS $$
     select id from proposals where design = of_design order by merged_version nulls last, state = 'closed', number limit 1
-$$;
-
-CREATE FUNCTION mark_imported() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    update designs
-    set imported_at = new.at, dated_at = case when origin ->> 'date' is not null then created_at end
-    from sources
-    where designs.id = new.design and sources.design = new.design and origin is not null and not origin ? 'moved';
-    return null;
-end
 $$;
 
 CREATE FUNCTION moment(at timestamp with time zone, zone text) RETURNS jsonb
@@ -852,8 +725,6 @@ $$;
 CREATE FUNCTION orphan_connections(of_team uuid, person uuid, of_token uuid DEFAULT NULL::uuid) RETURNS void
     LANGUAGE sql
     AS $$
-    select find_keepers(of_team);
-
     -- One that Quorum has switched off gets this reason too, or the return of its key would switch it on.
     update connections set is_broken = true, off = case
         when of_token is null then 'The admin who answered for it has left, is suspended or is no longer an admin.'
@@ -875,15 +746,6 @@ CREATE FUNCTION orphan_connections(of_team uuid, person uuid, of_token uuid DEFA
     where not exists (
         select from jobs where kind = 'orphans' and done_at is null and jobs.payload = notice.payload and jobs.xmin = xid(pg_current_xact_id())
     )
-$$;
-
-CREATE FUNCTION outdate_text() RETURNS trigger
-    LANGUAGE plpgsql
-    AS $$
-begin
-    new.is_current := false;
-    return new;
-end
 $$;
 
 CREATE FUNCTION password_signs_in(account accounts) RETURNS boolean
@@ -1063,12 +925,6 @@ begin
 end
 $$;
 
-CREATE FUNCTION reason_of(entry inbox) RETURNS text
-    LANGUAGE sql IMMUTABLE
-    AS $$
-    select case when entry.reason = 'follow_up' and entry.thread is null then 'recheck' else entry.reason end
-$$;
-
 CREATE FUNCTION record_deleted_ids() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -1187,19 +1043,6 @@ CREATE FUNCTION sample_team_of(person uuid) RETURNS uuid
     select team from sample_people where account = person
 $$;
 
-CREATE FUNCTION search_query(words text, pairs text) RETURNS tsquery
-    LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
-    AS $$
-begin
-    if pairs = '' then
-        return to_tsquery('simple', words);
-    elsif words = '' then
-        return pairs::tsquery;
-    end if;
-    return to_tsquery('simple', words) && pairs::tsquery;
-end
-$$;
-
 CREATE TABLE drafts (
     id uuid NOT NULL,
     proposal uuid NOT NULL,
@@ -1221,7 +1064,7 @@ CREATE TABLE drafts (
     surroundings jsonb,
     is_shared boolean DEFAULT false NOT NULL,
     changes jsonb,
-    CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
+    CONSTRAINT drafts_body_check CHECK (((length(body) <= 20000) AND ((body <> ''::text) OR (outcome IS NOT NULL)))),
     CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
     CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
     CONSTRAINT drafts_place CHECK ((num_nonnulls(thread, kind) = 1)),
@@ -1262,6 +1105,7 @@ CREATE TABLE proposals (
     successor uuid,
     left_out_of integer,
     revision_floor integer DEFAULT 1 NOT NULL,
+    closed_by_import boolean DEFAULT false NOT NULL,
     CONSTRAINT proposals_closed_as_check CHECK ((closed_as = ANY (ARRAY['rejected'::text, 'deferred'::text]))),
     CONSTRAINT proposals_state_check CHECK ((state = ANY (ARRAY['draft'::text, 'in_review'::text, 'merged'::text, 'closed'::text]))),
     CONSTRAINT proposals_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
@@ -1334,75 +1178,66 @@ CREATE FUNCTION sees_picture_in_answer(team uuid, hash bytea, viewer uuid) RETUR
     select sees_picture(team, hash, viewer, with_answers => true)
 $$;
 
-CREATE FUNCTION standing(subject designs, viewer uuid, seen_at timestamp with time zone) RETURNS jsonb
+CREATE FUNCTION standing_facts(subject designs, viewer uuid, seen_at timestamp with time zone) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$
 declare
     zone text := (select usable_zone(time_zone) from teams where id = subject.team);
     numbers integer[] := array(select number from versions where design = subject.id and number <= subject.version order by number);
+    undecided jsonb;
     decided jsonb;
-    ending jsonb;
+    changed jsonb;
+    replacement jsonb;
     moved jsonb;
-    built_version integer := case when subject.state = 'implemented' then subject.version else subject.built_version end;
 begin
     if subject.version = 0 then
-        select jsonb_build_object('proposal', state, 'closed_as', closed_as, 'words', case
-            when state <> 'closed' then null
-            when subject.imported_at is not null and starts_with(close_reason, 'Imported from ') then '{"source": "closing", "text": ""}'
-            else jsonb_build_object('source', 'closing', 'text', coalesce(close_reason, ''), 'when', moment(closed_at, zone))
-        end) into decided
+        select jsonb_build_object(
+            'state', state, 'closed_as', closed_as, 'close_reason', close_reason, 'closed_at', moment(closed_at, zone),
+            'closed_by_import', closed_by_import
+        ) into undecided
         from proposals
         where design = subject.id
         order by state = 'closed', closed_as is null, closed_at desc, number desc
         limit 1;
     else
-        select jsonb_build_object('words', jsonb_build_object(
-            'source', case when cardinality(numbers) = 1 then 'decision' when summaries.words is null then 'amendment' else 'summary' end,
-            'text', coalesce(
-                summaries.corrected_words, summaries.words, decisions.corrected_summary, decisions.summary,
-                case when decisions.imported is null then nullif(without_authors(decisions.why, decisions.erased_names), '') end,
-                (select title from proposals where id = decisions.proposal and cardinality(numbers) > 1), ''
-            ),
-            'when', case when decisions.imported is null then moment(decisions.merged_at, zone) end
-        )) into decided
+        select jsonb_build_object(
+            'title', proposals.title,
+            'why', without_authors(decisions.why, decisions.erased_names),
+            'merge_summary', coalesce(decisions.corrected_summary, decisions.summary),
+            'current_summary', coalesce(summaries.corrected_words, summaries.words),
+            'merged_at', moment(decisions.merged_at, zone),
+            'is_imported', decisions.imported is not null
+        ) into decided
         from decisions
+        join proposals on proposals.id = decisions.proposal
         left join summaries on summaries.design = decisions.design and summaries.version = decisions.version
         where decisions.design = subject.id and decisions.version = subject.version;
     end if;
     if subject.state in ('superseded', 'withdrawn') then
         select jsonb_build_object(
-            'by', case when ended.at is not null then (
-                jsonb_build_object('id', accounts.id, 'name', coalesce(accounts.name, 'former member'), 'via', ended.via)
-            ) end,
-            'when', moment(ended.at, zone),
-            -- A mention reads as its name.
-            'reason', regexp_replace(coalesce(ended.detail ->> 'reason', ''), '\[(@(?:\\.|[^]\\])*)\]\([^()]*#(?:person|group)-[^()]*\)', '\1', 'g'),
-            'successor', (
-                select jsonb_build_object(
-                    'number', number, 'name', coalesce(teams.prefix, 'D') || '-' || number, 'title', case when not restricted then title end,
-                    'has_ended', not restricted and state in ('superseded', 'withdrawn')
-                )
-                from designs where id = subject.successor and readable(designs, viewer)
-            )
-        ) into ending
-        from teams
-        left join (
-            select account, via, detail, at from history where design = subject.id and verb = 'became' order by at desc, id desc limit 1
-        ) as ended on ended.detail ->> 'state' = subject.state
-        left join accounts on accounts.id = ended.account
-        where teams.id = subject.team;
+            'state', detail -> 'state', 'reason', detail -> 'reason', 'at', moment(at, zone),
+            'account', account, 'name', (select name from accounts where id = history.account), 'via', via
+        ) into changed
+        from history
+        where design = subject.id and verb = 'became'
+        order by at desc, id desc
+        limit 1;
+    end if;
+    if subject.successor is not null then
+        select jsonb_build_object('prefix', coalesce(prefix, 'D'), 'number', number, 'title', title, 'state', state, 'restricted', restricted)
+        into replacement
+        from designs join teams on teams.id = designs.team
+        where designs.id = subject.successor and readable(designs, viewer);
     end if;
     if subject.moved_to is not null then
         select jsonb_build_object('team', slug, 'number', number) into moved
         from designs join teams on teams.id = designs.team
         where designs.id = subject.moved_to;
     end if;
-    return coalesce(decided, '{}') || jsonb_build_object(
-        'state', subject.state, 'version', subject.version, 'versions', numbers,
-        'archived', subject.archived_at is not null, 'moved_to', moved, 'end', ending,
-        'built', case when built_version is not null then jsonb_build_object(
-            'version', built_version, 'when', case when subject.built_version = built_version then moment(subject.built_at, zone) end
-        ) end,
+    return jsonb_build_object(
+        'state', subject.state, 'version', subject.version, 'versions', numbers, 'archived', subject.archived_at is not null,
+        'proposal', undecided, 'decision', decided, 'state_change', changed, 'successor', replacement, 'moved_to', moved,
+        'built_version', subject.built_version, 'built_at', moment(subject.built_at, zone),
         'recheck', case when subject.review_by is not null then jsonb_build_object(
             'by', subject.review_by, 'days_left', subject.review_by - (seen_at at time zone zone)::date
         ) end
@@ -1457,7 +1292,6 @@ CREATE TABLE teams (
     prefix text,
     archived_at timestamp with time zone,
     deleted_at timestamp with time zone,
-    own_checklists jsonb DEFAULT '[]'::jsonb NOT NULL,
     CONSTRAINT teams_deleted_check CHECK (((deleted_at IS NULL) OR (archived_at IS NOT NULL))),
     CONSTRAINT teams_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100))),
     CONSTRAINT teams_policy_check CHECK (((((policy ->> 'approvals'::text))::integer >= 1) AND (((policy ->> 'approvals'::text))::integer <= 10))),
@@ -1512,7 +1346,7 @@ CREATE FUNCTION turn_event() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
 begin
-    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', reason_of(new)));
+    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', new.reason));
     return null;
 end
 $$;
@@ -1904,8 +1738,8 @@ CREATE TABLE comments (
     outcome text,
     via text DEFAULT current_via(),
     changes jsonb,
-    CONSTRAINT comments_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
-    CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'follow_up'::text, 'parked'::text])))
+    CONSTRAINT comments_body_check CHECK (((length(body) <= 20000) AND ((body <> ''::text) OR (outcome IS NOT NULL)))),
+    CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'risk'::text, 'follow_up'::text, 'parked'::text])))
 );
 
 CREATE TABLE committed_files (
@@ -1999,9 +1833,7 @@ UNION ALL
     proposals.closed_by AS account,
     proposals.close_reason AS summary,
     proposals.why,
-    ((starts_with(proposals.close_reason, 'Imported from '::text) IS TRUE) AND (EXISTS ( SELECT
-           FROM designs
-          WHERE ((designs.id = proposals.design) AND (proposals.closed_at <= designs.imported_at))))) AS is_imported
+    proposals.closed_by_import AS is_imported
    FROM proposals
   WHERE (proposals.closed_as IS NOT NULL);
 
@@ -2501,6 +2333,7 @@ CREATE VIEW remarks AS
     comments.created_at AS at
    FROM (comments
      JOIN threads ON ((threads.id = comments.thread)))
+  WHERE (comments.body <> ''::text)
 UNION ALL
  SELECT reviews.id,
     proposals.design,
@@ -2590,24 +2423,6 @@ CREATE TABLE schema_stop (
     CONSTRAINT schema_stop_one_check CHECK (one)
 );
 
-CREATE TABLE search_passages (
-    design uuid NOT NULL,
-    team uuid NOT NULL,
-    ordinal integer,
-    proposal uuid,
-    comment uuid,
-    heading text DEFAULT ''::text NOT NULL,
-    body text NOT NULL,
-    words tsvector GENERATED ALWAYS AS (
-CASE
-    WHEN (comment IS NOT NULL) THEN search_words(regexp_replace(body, '\]\(/teams/[^/)]+/people#(person|group)-[0-9a-f-]{36}\)'::text, ']'::text, 'g'::text))
-    WHEN (heading = ''::text) THEN setweight(search_words(body), 'C'::"char")
-    ELSE (setweight(search_words(heading), 'B'::"char") || setweight(search_words(body), 'C'::"char"))
-END) STORED NOT NULL,
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    CONSTRAINT search_passages_check CHECK ((num_nonnulls(ordinal, proposal, comment) = 1))
-);
-
 CREATE TABLE search_postings (
     team uuid NOT NULL,
     number integer NOT NULL,
@@ -2645,21 +2460,6 @@ ALTER TABLE search_remarks ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
     CACHE 1
 );
 
-CREATE TABLE search_sections (
-    design uuid NOT NULL,
-    ordinal integer NOT NULL,
-    team uuid NOT NULL,
-    heading text NOT NULL,
-    body text NOT NULL,
-    words tsvector GENERATED ALWAYS AS ((setweight(to_tsvector('simple'::regconfig, translate(fold(heading), './:@_-<>&~+'::text, '           '::text)),
-CASE
-    WHEN (ordinal = 0) THEN 'A'::"char"
-    ELSE 'B'::"char"
-END) || setweight(to_tsvector('simple'::regconfig, translate(fold(body), './:@_-<>&~+'::text, '           '::text)), 'D'::"char"))) STORED NOT NULL
-);
-ALTER TABLE ONLY search_sections ALTER COLUMN body SET COMPRESSION lz4;
-ALTER TABLE ONLY search_sections ALTER COLUMN words SET COMPRESSION lz4;
-
 CREATE TABLE search_texts (
     design uuid NOT NULL,
     team uuid NOT NULL,
@@ -2670,8 +2470,7 @@ CREATE TABLE search_texts (
     texts jsonb NOT NULL,
     stems text[] NOT NULL,
     digests bigint[] NOT NULL,
-    first_sentence text,
-    is_current boolean DEFAULT false NOT NULL
+    first_sentence text
 );
 
 CREATE TABLE security_events (
@@ -2852,9 +2651,7 @@ UNION ALL
     proposals.closed_as,
     proposals.closed_at AS at,
         CASE
-            WHEN (NOT (EXISTS ( SELECT
-               FROM sources
-              WHERE ((sources.design = proposals.design) AND starts_with(proposals.close_reason, ('Imported from '::text || (sources.origin ->> 'path'::text))))))) THEN proposals.close_reason
+            WHEN (NOT proposals.closed_by_import) THEN proposals.close_reason
             ELSE NULL::text
         END AS summary,
     NULL::text AS why,
@@ -3142,17 +2939,11 @@ ALTER TABLE ONLY samples
 ALTER TABLE ONLY schema_stop
     ADD CONSTRAINT schema_stop_pkey PRIMARY KEY (one);
 
-ALTER TABLE ONLY search_passages
-    ADD CONSTRAINT search_passages_pkey PRIMARY KEY (id);
-
 ALTER TABLE ONLY search_remarks
     ADD CONSTRAINT search_remarks_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY search_remarks
     ADD CONSTRAINT search_remarks_source_key UNIQUE (source);
-
-ALTER TABLE ONLY search_sections
-    ADD CONSTRAINT search_sections_pkey PRIMARY KEY (design, ordinal);
 
 ALTER TABLE ONLY search_texts
     ADD CONSTRAINT search_texts_pkey PRIMARY KEY (design);
@@ -3276,8 +3067,6 @@ CREATE INDEX designs_review_by ON designs USING btree (review_by) WHERE (review_
 
 CREATE INDEX designs_successor ON designs USING btree (successor) WHERE (successor IS NOT NULL);
 
-CREATE INDEX designs_title_words ON designs USING gin (title_words);
-
 CREATE INDEX drafts_account ON drafts USING btree (account);
 
 CREATE INDEX drafts_proposal ON drafts USING btree (proposal, account);
@@ -3398,14 +3187,6 @@ CREATE INDEX sample_people_team ON sample_people USING btree (team);
 
 CREATE INDEX samples_loader ON samples USING btree (loader);
 
-CREATE UNIQUE INDEX search_passages_comment ON search_passages USING btree (comment) WHERE (comment IS NOT NULL);
-
-CREATE UNIQUE INDEX search_passages_design ON search_passages USING btree (design, ordinal);
-
-CREATE UNIQUE INDEX search_passages_proposal ON search_passages USING btree (proposal) WHERE (proposal IS NOT NULL);
-
-CREATE INDEX search_passages_words ON search_passages USING gin (words);
-
 CREATE UNIQUE INDEX search_postings_stem ON search_postings USING btree (team, part, stem, number DESC, remark DESC) INCLUDE (neighbours, count);
 
 ALTER TABLE ONLY search_postings REPLICA IDENTITY USING INDEX search_postings_stem;
@@ -3413,14 +3194,6 @@ ALTER TABLE ONLY search_postings REPLICA IDENTITY USING INDEX search_postings_st
 CREATE INDEX search_queue_design ON search_queue USING btree (design);
 
 CREATE INDEX search_remarks_design ON search_remarks USING btree (design);
-
-CREATE INDEX search_sections_titles ON search_sections USING gin (words) WHERE (ordinal = 0);
-
-CREATE INDEX search_sections_words ON search_sections USING gin (words);
-
-CREATE INDEX search_texts_not_current ON search_texts USING btree (design) WHERE (NOT is_current);
-
-CREATE INDEX search_texts_outdated ON search_texts USING btree (design) WHERE (first_sentence IS NULL);
 
 CREATE INDEX search_texts_team ON search_texts USING btree (team, number) INCLUDE (length, norm);
 
@@ -3486,8 +3259,6 @@ CREATE TRIGGER comments_pictures AFTER INSERT OR UPDATE OF body ON comments FOR 
 
 CREATE TRIGGER comments_ranking AFTER INSERT OR DELETE OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION queue_remark();
 
-CREATE TRIGGER comments_search AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION index_comment();
-
 CREATE TRIGGER connections_rule_statuses AFTER UPDATE OF requires_design ON connections FOR EACH ROW WHEN (((new.off IS NULL) AND (old.requires_design <> new.requires_design))) EXECUTE FUNCTION connection_statuses();
 
 CREATE TRIGGER connections_sample BEFORE INSERT ON connections FOR EACH ROW WHEN (is_sample_team(new.team)) EXECUTE FUNCTION refuse_for_sample();
@@ -3498,21 +3269,11 @@ CREATE TRIGGER decisions_changed_ranking AFTER UPDATE OF summary, why, erased_na
 
 CREATE TRIGGER decisions_corrected_ranking AFTER UPDATE OF corrected_summary ON decisions FOR EACH ROW EXECUTE FUNCTION queue_text();
 
-CREATE TRIGGER decisions_corrected_search AFTER UPDATE OF corrected_summary ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
-
 CREATE TRIGGER decisions_erased_ranking AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION forget_text();
-
-CREATE TRIGGER decisions_erased_search AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION index_decision();
 
 CREATE TRIGGER decisions_ranking AFTER INSERT ON decisions FOR EACH ROW EXECUTE FUNCTION queue_text();
 
-CREATE TRIGGER decisions_search AFTER INSERT OR UPDATE OF summary, why ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
-
-CREATE TRIGGER designs_browser_approvals BEFORE UPDATE OF policy ON designs FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
-
 CREATE TRIGGER designs_changed AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION readers_changed();
-
-CREATE TRIGGER designs_comment_days BEFORE UPDATE OF policy ON designs FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
 
 CREATE TRIGGER designs_events AFTER UPDATE OF state, archived_at ON designs FOR EACH ROW WHEN (((old.state <> new.state) OR ((old.archived_at IS NULL) <> (new.archived_at IS NULL)))) EXECUTE FUNCTION state_event();
 
@@ -3542,17 +3303,11 @@ CREATE TRIGGER group_members_review AFTER INSERT OR DELETE ON group_members FOR 
 
 CREATE TRIGGER history_events AFTER INSERT ON history FOR EACH ROW EXECUTE FUNCTION history_event();
 
-CREATE TRIGGER history_imported AFTER INSERT ON history FOR EACH ROW WHEN ((new.verb = 'imported'::text)) EXECUTE FUNCTION mark_imported();
-
 CREATE TRIGGER identities_sample BEFORE INSERT ON identities FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER inbox_chat BEFORE INSERT OR UPDATE OF at, done_at ON inbox FOR EACH ROW EXECUTE FUNCTION queue_chat();
 
 CREATE TRIGGER inbox_events AFTER INSERT OR UPDATE OF at ON inbox FOR EACH ROW WHEN (((new.done_at IS NULL) AND (new.reason <> ALL (ARRAY['watched'::text, 'design_changed'::text])))) EXECUTE FUNCTION turn_event();
-
-CREATE TRIGGER labels_browser_approvals BEFORE UPDATE OF policy ON labels FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
-
-CREATE TRIGGER labels_comment_days BEFORE UPDATE OF policy ON labels FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
 
 CREATE TRIGGER labels_gates AFTER INSERT OR DELETE OR UPDATE ON labels FOR EACH ROW EXECUTE FUNCTION queue_gates('team');
 
@@ -3586,8 +3341,6 @@ CREATE TRIGGER proposals_ranking AFTER INSERT OR UPDATE OF title, state, closed_
 
 CREATE TRIGGER proposals_reopened BEFORE UPDATE OF state ON proposals FOR EACH ROW WHEN (((new.state <> 'closed'::text) AND (new.closed_as IS NOT NULL))) EXECUTE FUNCTION proposal_reopened();
 
-CREATE TRIGGER proposals_search AFTER UPDATE OF state, closed_as, close_reason ON proposals FOR EACH ROW WHEN (((old.closed_as IS NOT NULL) OR (new.closed_as IS NOT NULL))) EXECUTE FUNCTION index_closing();
-
 CREATE TRIGGER readers_changed AFTER INSERT OR DELETE ON readers FOR EACH ROW EXECUTE FUNCTION readers_changed();
 
 CREATE TRIGGER readers_review AFTER INSERT OR DELETE ON readers FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
@@ -3614,11 +3367,7 @@ CREATE TRIGGER revisions_successor AFTER INSERT ON revisions FOR EACH ROW EXECUT
 
 CREATE TRIGGER search_remarks_postings AFTER DELETE ON search_remarks FOR EACH ROW EXECUTE FUNCTION forget_postings();
 
-CREATE TRIGGER search_sections_search AFTER INSERT OR UPDATE OF heading, body ON search_sections FOR EACH ROW WHEN ((new.ordinal > 0)) EXECUTE FUNCTION index_section();
-
 CREATE TRIGGER search_texts_postings AFTER DELETE ON search_texts FOR EACH ROW EXECUTE FUNCTION forget_postings();
-
-CREATE TRIGGER search_texts_written BEFORE UPDATE OF texts, first_sentence ON search_texts FOR EACH ROW EXECUTE FUNCTION outdate_text();
 
 CREATE TRIGGER sessions_changed AFTER DELETE ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
 
@@ -3636,11 +3385,7 @@ CREATE TRIGGER summaries_ranking AFTER INSERT ON summaries FOR EACH ROW EXECUTE 
 
 CREATE TRIGGER teams_archived AFTER UPDATE OF archived_at, deleted_at ON teams FOR EACH ROW EXECUTE FUNCTION readers_changed();
 
-CREATE TRIGGER teams_browser_approvals BEFORE UPDATE OF policy ON teams FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
-
 CREATE TRIGGER teams_changed AFTER UPDATE OF open ON teams FOR EACH ROW EXECUTE FUNCTION readers_changed();
-
-CREATE TRIGGER teams_comment_days BEFORE UPDATE OF policy ON teams FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
 
 CREATE TRIGGER teams_gates AFTER UPDATE OF policy ON teams FOR EACH ROW EXECUTE FUNCTION queue_gates('id');
 
@@ -4078,23 +3823,11 @@ ALTER TABLE ONLY samples
 ALTER TABLE ONLY samples
     ADD CONSTRAINT samples_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
 
-ALTER TABLE ONLY search_passages
-    ADD CONSTRAINT search_passages_comment_fkey FOREIGN KEY (comment) REFERENCES comments(id) ON DELETE CASCADE;
-
-ALTER TABLE ONLY search_passages
-    ADD CONSTRAINT search_passages_design_ordinal_fkey FOREIGN KEY (design, ordinal) REFERENCES search_sections(design, ordinal) ON DELETE CASCADE;
-
-ALTER TABLE ONLY search_passages
-    ADD CONSTRAINT search_passages_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
-
 ALTER TABLE ONLY search_queue
     ADD CONSTRAINT search_queue_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY search_remarks
     ADD CONSTRAINT search_remarks_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
-
-ALTER TABLE ONLY search_sections
-    ADD CONSTRAINT search_sections_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY search_texts
     ADD CONSTRAINT search_texts_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
