@@ -59,7 +59,7 @@ async fn listen() -> (TcpListener, u16) {
 }
 
 /// Starts a web server, and returns its URL.
-async fn serve(router: Router) -> String {
+pub async fn serve(router: Router) -> String {
     let (listener, port) = listen().await;
     tokio::spawn(axum::serve(listener, router).into_future());
     format!("http://127.0.0.1:{port}")

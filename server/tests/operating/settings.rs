@@ -2,12 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use api::rest::{LEVEL, LEVEL_HEADER};
+use axum::Router;
 use sqlx::PgPool;
 use tempfile::TempDir;
 use tokio::process::Command;
 
 use crate::common::port::free_port;
-use crate::operating::check::{answer_with, relay};
+use crate::operating::check::{answer_with, relay, serve};
 use crate::operating::support::{Running, quorum, run, succeed, url_of, wait_until};
 
 fn write(folder: &TempDir, name: &str, content: impl AsRef<[u8]>) -> PathBuf {
@@ -20,6 +22,13 @@ fn with_file(file: &Path, arguments: &[&str]) -> Command {
     let mut command = quorum("", arguments);
     command.env_remove("DATABASE_URL").env("QUORUM_SETTINGS", file);
     command
+}
+
+/// Returns the address of a server whose every answer is a gate that passes.
+async fn passing_gate() -> String {
+    let gate =
+        r#"{"number":1,"title":"Ledger","state":"accepted","version":1,"imported":false,"passes":true,"why":"Accepted.","proposals":[]}"#;
+    serve(Router::new().fallback(move || async move { ([(LEVEL_HEADER, LEVEL.to_string())], gate) })).await
 }
 
 fn free_address() -> String {
@@ -111,7 +120,7 @@ async fn settings_in_a_file_of_their_own_must_be_one_line() {
 #[testkit::test(slow)]
 async fn only_commands_that_need_settings_need_the_settings_file() {
     let folder = TempDir::new().unwrap();
-    let server = answer_with(200, r#"{"title":"Ledger","state":"accepted","passes":true,"why":"Accepted.","proposals":[]}"#).await;
+    let server = passing_gate().await;
     let ready = answer_with(200, "ready").await;
     let design = write(&folder, "design.md", "# Ledger\n");
     // Not even root can read a folder as a file.
@@ -161,7 +170,7 @@ async fn a_missing_folder_and_a_value_without_quotes_are_named_as_the_cause() {
 #[testkit::test(slow)]
 async fn settings_that_need_each_other_may_come_from_different_places() {
     let folder = TempDir::new().unwrap();
-    let server = answer_with(200, r#"{"title":"Ledger","state":"accepted","passes":true,"why":"Accepted.","proposals":[]}"#).await;
+    let server = passing_gate().await;
     let file = write(&folder, "quorum.env", "QUORUM_MAIL_FROM=Quorum <quorum@example.org>\nQUORUM_TOKEN=hunter2");
     expect(&mut with_file(&file, &["serve"]), 2, &["QUORUM_SMTP_URL"]).await;
     expect(&mut with_file(&file, &["serve", "--smtp-url", "smtp://localhost"]), 2, &["No database is configured"]).await;
