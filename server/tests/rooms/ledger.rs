@@ -17,6 +17,10 @@ use crate::rooms::writer_group::{WriterGroup, assert_durable};
 const TEXTS: usize = 3;
 const WRITERS: usize = 4;
 
+fn count_acknowledged(writers: &[Writer]) -> usize {
+    writers.iter().map(|writer| writer.acknowledged).sum()
+}
+
 #[testkit::test(slow)]
 async fn every_acknowledged_or_seen_edit_survives_every_kill(db: PgPool) {
     let (kills, seed) = cases("QUORUM_KILLS", 5);
@@ -28,7 +32,8 @@ async fn every_acknowledged_or_seen_edit_survives_every_kill(db: PgPool) {
     let mut process = Process::start(&db).await;
     for kill in 1..=kills {
         group.connect(&[process.socket_url()]).await;
-        group.write_with_timeout("somebody has written", |writers| writers.iter().any(|writer| writer.acknowledged > 0)).await;
+        let before = count_acknowledged(&group.writers);
+        group.write_with_timeout("this process has saved an edit", |writers| count_acknowledged(writers) > before).await;
         let end = Instant::now() + Duration::from_millis(rng.random_range(200..1_200));
         group.write(|_| Instant::now() >= end).await;
         process.kill();

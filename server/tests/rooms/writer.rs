@@ -59,7 +59,7 @@ impl Writer {
 
     /// Reconnects to the same server, keeping its document.
     pub async fn reconnect(&mut self) {
-        (self.frames, self.durable_text) = (Vec::new(), None);
+        self.frames.clear();
         self.client = Some(Client::connect(&self.address, self.doc.clone()).await);
     }
 
@@ -93,7 +93,7 @@ impl Writer {
         let client = self.client.as_mut().expect("it has connected");
         // Cancel-safe: an incomplete message is read on the next call.
         while client.closed.is_none() {
-            let (sent, modes) = (client.sent, client.modes.len());
+            let sent = client.sent;
             if client.next().now_or_never().is_none() {
                 break;
             }
@@ -101,8 +101,11 @@ impl Writer {
                 // The reply to the server's sync step 1 contains all earlier edits.
                 self.frames.push((client.sent, self.edits.len()));
             }
-            if client.modes.len() > modes {
-                self.durable_text = (client.modes.last() == Some(&1)).then(|| client.text());
+            if client.modes.last() == Some(&1) {
+                self.durable_text.get_or_insert_with(|| client.text());
+            } else if client.acked > 0 {
+                // A warning outlasts its connection: a new server has those edits only when it has acknowledged the first frame.
+                self.durable_text = None;
             }
         }
         let acknowledged = self.frames.iter().filter(|(frame, _)| *frame <= client.acked).map(|(_, edits)| *edits).max();

@@ -123,7 +123,9 @@ pub fn assert_durable(people: &[Writer], stored: &str) -> usize {
     for writer in people {
         let shown = people.iter().filter(|other| other.name() != writer.name()).map(|other| other.seen_durable(&writer.name()));
         let promised = writer.acknowledged.max(shown.max().unwrap_or(0));
-        assert!(writer.stored_prefix(stored, promised).is_some(), "{} was promised {promised} edits; stored is\n{stored}", writer.name());
+        let (name, acknowledged) = (writer.name(), writer.acknowledged);
+        let is_kept = writer.stored_prefix(stored, promised).is_some();
+        assert!(is_kept, "{name} was promised {promised} edits, {acknowledged} by acknowledgement; stored is\n{stored}");
         all += promised;
     }
     all
