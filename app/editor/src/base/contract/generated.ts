@@ -1331,7 +1331,7 @@ export type Sample = {
   acting: Acting | null;
 };
 
-/** Saves a field's draft; an empty text deletes it. */
+/** Saves a field's draft; an empty text deletes it. Pages of every build call this, so its input must keep its shape. */
 export type SaveFieldDraft = { team: string; field: string; text: string };
 
 /** The status that the editor reports. */
@@ -1558,6 +1558,8 @@ export type StoredSubject = { id: string } | { team: string; design: number | nu
 /**
  * Creates, updates or withdraws up to 100 suggestions, and returns the result for each. If the caller has drafts in the proposal, new
  * suggestions become drafts too. Role: commenter. Conflicts: `too-many-threads`, `taken`.
+ *
+ * Pages of every build call this, so its input and output must keep their shapes.
  */
 export type Suggest = { proposal: ProposalId; suggested: Array<SuggestionInput> };
 
