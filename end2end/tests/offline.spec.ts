@@ -4,7 +4,7 @@ import { takeAccess } from '../fixtures/network/disruptions.ts'
 import { openAccountMenu } from '../fixtures/pages/account-menu.ts'
 import { audit, expect, test, type Person, type Role, type TestTeam } from '../fixtures/quorum.ts'
 import type { Design } from '../fixtures/clients/program.ts'
-import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/pages/proposal.ts'
+import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd, writable } from '../fixtures/pages/proposal.ts'
 import { callAs } from '../fixtures/clients/rpc.ts'
 
 const STORED_OFFLINE = /Offline, \d+ changes? kept on this device/
@@ -184,6 +184,7 @@ test('offline suggestions for a merged proposal become a new proposal', async ({
   await hydrated(page)
   await chooseMode(page, 'Suggest')
   await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
+  await writable(page)
   await saved(page)
   await context.setOffline(true)
   await replaceWords(page, 'twice', 'once')
@@ -209,6 +210,8 @@ test('offline suggestions for a closed proposal are kept and sent when it reopen
   const design = await api.createDesign('Ledger', TEXT)
   await page.goto(writeUrl(team, design, 1))
   await hydrated(page)
+  // The code for suggesting can arrive after the text.
+  await writable(page)
   await saved(page)
   await context.setOffline(true)
   await replaceWords(page, 'twice', 'once')
