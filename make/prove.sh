@@ -109,15 +109,15 @@ install_client() {
 }
 
 prove kills random QUORUM_KILLS 50 server survives_every_kill
-prove outages random QUORUM_OUTAGES 10 server every_outage
-prove deploys random QUORUM_DEPLOYS 10 server replaced_one_by_one
-prove freezes random QUORUM_FREEZES 2 server a_frozen_process
-prove buses random QUORUM_BUSES 5 server a_bus_that_loses
+prove outages random QUORUM_OUTAGES 20 server every_outage
+prove deploys random QUORUM_DEPLOYS 20 server replaced_one_by_one
+prove freezes random QUORUM_FREEZES 4 server a_frozen_process
+prove buses random QUORUM_BUSES 10 server a_bus_that_loses
 prove frames random QUORUM_FRAMES 200000 server malformed_frames_at
 prove parallel random QUORUM_PARALLEL 40 service no_merge_removes_an_accepted
 prove histories random QUORUM_HISTORIES 1000 server random_history
-prove threads random QUORUM_TEXTS 200 service whatever_is_done_to_a_text
-prove answers random QUORUM_ANSWERS 10 service each_comment_comes_back_with_its_own_fix
+prove threads random QUORUM_TEXTS 500 service whatever_is_done_to_a_text
+prove answers random QUORUM_ANSWERS 30 service each_comment_comes_back_with_its_own_fix
 prove lives random QUORUM_LIVES 10 service every_place_agrees_on_where_a_design_stands
 prove steps random QUORUM_REVIEWS 10 service somebody_always_has_a_next_step
 prove checkouts random QUORUM_CHECKOUTS 40 server no_words_vanish_from_a_checkout

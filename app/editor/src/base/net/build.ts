@@ -13,18 +13,23 @@ export function pageBuild(): string {
   return globalThis.document?.documentElement?.dataset["build"] ?? "";
 }
 
+/** Whether the server has another build than this page. */
+export function isOutdated(): boolean {
+  return document.documentElement.hasAttribute("data-outdated");
+}
+
 /** Takes the build that a response names. The notice follows the latest response, because processes of two builds can take turns. */
 export function compareBuilds(serverBuild: string | null | undefined): void {
   // A proxy's error page names no build.
   if (!serverBuild) return;
-  const isOutdated = document.documentElement.toggleAttribute("data-outdated", serverBuild !== pageBuild());
-  if (isOutdated) placeNotice();
+  document.documentElement.toggleAttribute("data-outdated", serverBuild !== pageBuild());
+  if (isOutdated()) placeNotice();
   else notice?.remove();
 }
 
 /** Everything behind an open dialog is inert, so the notice moves into it until it closes. */
 function placeNotice(): void {
-  if (!document.documentElement.hasAttribute("data-outdated")) return;
+  if (!isOutdated()) return;
   const place = document.querySelector("dialog:modal") ?? document.body;
   if (notice?.parentElement === place) return;
   notice?.remove();
@@ -33,7 +38,7 @@ function placeNotice(): void {
 }
 
 function createNotice(): HTMLElement {
-  const text = createEl("div", "", "Quorum has been updated. Reload this page to go on. ");
+  const text = createEl("div", "", "Quorum has been updated. Reload this page to go on. Your edits and comments are kept. ");
   text.append(createButton("button soft compact", "Reload", () => (hasUnstoredWords() ? offerNewTab(text) : location.reload())));
   const element = createEl("div", "notice warning over-page");
   element.setAttribute("role", "alert");

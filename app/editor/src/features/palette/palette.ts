@@ -1,6 +1,7 @@
 /** The command palette: a combobox with a listbox, following the ARIA authoring practices. */
 import { recentChoices, rememberChoice, type Choice } from "./recent-choices.ts";
 import { isMac } from "../../base/dom/platform.ts";
+import { isOutdated } from "../../base/net/build.ts";
 import { actionsOnPage } from "./actions.ts";
 import { DesignSearch } from "./designs.ts";
 import { navigateToAnchor } from "./navigate.ts";
@@ -138,6 +139,7 @@ class Palette {
     const busy = loading && only === null;
     if (only === null && failure === "offline") return { words: "You are offline, so designs cannot be searched.", busy };
     if (only === null && failure === "signed-out") return { words: "You are signed out. Sign in to search designs.", busy };
+    if (only === null && failure === "failed" && isOutdated()) return { words: "Reload this page to search designs.", busy };
     if (only === null && failure === "failed") return { words: "Designs could not be searched. Try again in a moment.", busy };
     if (answer.incomplete) return { words: answer.incomplete.message, busy };
     if (count > 0) return { words: "", busy };
