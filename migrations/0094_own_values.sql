@@ -127,3 +127,6 @@ drop trigger history_imported on history;
 drop function mark_imported;
 
 alter table pull_requests drop column pipeline;
+
+-- Builds before this one do not compare formats, and read here whether they may start.
+update schema_stop set migration = 94;

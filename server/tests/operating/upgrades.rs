@@ -122,9 +122,9 @@ async fn the_plan_changes_nothing_and_tells_the_age_of_the_backup(db: PgPool) {
     assert_eq!(plan, format!("The database has format {:04}; there is nothing to migrate.\nThe newest backup is 3 days old.", newest()));
 }
 
-/// The releases from format 0043 to 0090 do not compare formats. They start unless this table names a migration that they lack.
+/// The builds from format 0040 to 0093 do not compare formats. They start unless this table names a migration that they lack.
 #[testkit::test]
 async fn the_database_tells_earlier_releases_not_to_start(db: PgPool) {
     let recorded: i64 = sqlx::query_scalar("select migration from schema_stop").fetch_one(&db).await.expect("a row");
-    assert!(recorded > 90);
+    assert!(recorded > 93);
 }
