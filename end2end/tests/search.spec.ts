@@ -45,7 +45,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await expect(page.getByRole('region', { name: 'Reviews' }).getByText(SUMMARY)).toBeInViewport()
 })
 
-test('a search that stops at a limit says so, in the list and in the palette', { tag: '@main' }, async ({ team }) => {
+test('a search that stops at a limit says so, in the list and in the palette', async ({ team }) => {
   const { page } = await team.signInAs('Ann')
   const words = Array.from({ length: 25 }, (_, number) => `w${number}`).join(' ')
   const message = 'The last words of this search were left out. Use fewer words.'
