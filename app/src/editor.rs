@@ -2,6 +2,7 @@
 //!
 //! Everything here panics outside a browser; call it from effects and event handlers only.
 
+mod drafts;
 pub mod margin;
 
 use std::time::Duration;
@@ -12,6 +13,8 @@ use model::error::AppError;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlElement;
+
+pub use self::drafts::{keep_field, keep_field_at, list_field_drafts, load_field_draft, load_field_drafts};
 
 #[wasm_bindgen]
 extern "C" {
@@ -223,14 +226,6 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = compareBuilds)]
     pub fn compare_builds(server_build: Option<String>);
 
-    /// Stores a field's draft on the device. An empty text deletes it.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
-    pub fn keep_field(field: &str, text: &str);
-
-    /// Does the same in the team that `path` names.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
-    pub fn keep_field_at(field: &str, text: &str, path: Option<String>);
-
     /// Returns a UUID that sorts by time.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = newCommentId)]
     pub fn new_comment_id() -> String;
@@ -246,15 +241,6 @@ extern "C" {
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = rewordPassage)]
     fn begin_reword_passage(passage: &str, typed: &str) -> Promise;
-
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFields)]
-    fn find_kept_fields(prefix: &str, path: Option<String>) -> Promise;
-
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFieldNames)]
-    fn find_kept_field_names(path: Option<String>) -> Promise;
-
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptField)]
-    fn find_kept_field(field: &str, path: Option<String>) -> Promise;
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = showDevice)]
     fn begin_show_device(container: &web_sys::Element, account: &str) -> Promise;
@@ -297,29 +283,9 @@ pub async fn ask_for_passkey(options: &str, creates: bool) -> Option<String> {
     JsFuture::from(begin_passkey_request(options, creates)).await.ok()?.as_string()
 }
 
-/// Returns a field's stored draft, in the team that `path` or else the browser's address names.
-pub async fn load_field_draft(field: &str, path: Option<String>) -> Option<String> {
-    JsFuture::from(find_kept_field(field, path)).await.ok()?.as_string()
-}
-
-/// Does the same for every field whose name starts with `prefix`.
-pub async fn load_field_drafts(prefix: &str, path: Option<String>) -> Vec<String> {
-    await_texts(find_kept_fields(prefix, path)).await
-}
-
-/// Returns the names of the fields that may have a stored draft.
-pub async fn list_field_drafts(path: Option<String>) -> Vec<String> {
-    await_texts(find_kept_field_names(path)).await
-}
-
 /// Returns whether Mermaid refuses a source. Returns false if Mermaid cannot be asked.
 pub async fn is_broken_diagram(source: &str) -> bool {
     JsFuture::from(begin_diagram_check(source)).await.is_ok_and(|answer| answer.is_truthy())
-}
-
-async fn await_texts(promise: Promise) -> Vec<String> {
-    let Ok(texts) = JsFuture::from(promise).await else { return Vec::new() };
-    js_sys::Array::from(&texts).iter().filter_map(|text| text.as_string()).collect()
 }
 
 /// Returns the Markdown that is read as a comment was typed.
