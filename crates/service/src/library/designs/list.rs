@@ -48,7 +48,6 @@ impl Handle<ListActiveDesigns> for Service {
 }
 
 impl Service {
-    /// Evaluates no gates, because REST shows no status.
     async fn list_designs(&self, caller: &Caller, team: &str, filter: &DesignFilter) -> Result<DesignListing> {
         let grant = self.authorize_team(caller, team, Permission::Read).await?;
         if filter.search.trim().is_empty() {

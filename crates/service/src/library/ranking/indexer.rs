@@ -59,7 +59,7 @@ impl Service {
     }
 }
 
-/// Returns a design's accepted text, its proposals' texts and its decisions, as Markdown. The newest open proposal is the first.
+/// Returns a design's texts as Markdown: the accepted text, its proposals with the newest open one first, and then its decisions.
 async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<(TextPlace, String)>> {
     let accepted = db::versions::find_latest(&mut *db, design.id).await?;
     let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();

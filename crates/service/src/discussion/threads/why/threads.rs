@@ -19,7 +19,7 @@ use crate::{Result, Service};
 /// More marks than this would bury the text.
 const MAX_DEBATES: i64 = 500;
 
-/// Each costs loading several texts. The debates of older ones are listed, and placed when they are opened.
+/// One request places the threads of at most this many proposals, because each costs loading several texts.
 const MAX_PLACED_PROPOSALS: usize = 20;
 
 type Place = Option<(u32, u32)>;
