@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 use model::error::Result;
 use model::listing::{ListedRow, Listing};
-use model::search::Incomplete;
+use model::search::{Incomplete, IncompleteReason};
 
 use super::empty::nothing_listed;
 use super::filter::is_filtered;
@@ -44,7 +44,7 @@ pub(super) fn DesignList(
         request.query.filter.after = Some(after);
         Box::pin(async move {
             backend::call(request).await.map(|listing| {
-                later.try_set(listing.incomplete);
+                later.try_set(listing.incomplete.filter(|incomplete| incomplete.reason == IncompleteReason::Limit));
                 listing.page
             })
         }) as _

@@ -71,7 +71,7 @@ impl Service {
             matches.truncate(PAGE_SIZE);
             matches.last().map(|last| last.position)
         } else if candidates.len() > BATCH_SIZE * MAX_BATCHES {
-            incomplete.get_or_insert_with(incomplete::short_page);
+            incomplete = Some(incomplete::short_page());
             Some(candidates[BATCH_SIZE * MAX_BATCHES - 1].position())
         } else {
             None
