@@ -55,7 +55,8 @@ impl Service {
             Ok(Some(written)) => written,
             Ok(None) => return Ok(db::outgoing_mail::delete(&self.db, mail.id).await.map(|()| false)?),
             Err(error) => {
-                db::outgoing_mail::postpone(&self.db, mail.id, now + retry::MAIL.pause_at(now - mail.created_at), None).await?;
+                let retry = serde_json::from_value(mail.letter).map_or(retry::MAIL, |letter: Letter| letter.retry());
+                db::outgoing_mail::postpone(&self.db, mail.id, now + retry.pause_at(now - mail.created_at), None).await?;
                 return Err(error);
             }
         };
