@@ -26,13 +26,6 @@ pub struct Section {
 /// The alias of a heading whose formula can show something other than its source, and so can pass for any heading.
 pub const ANY_HEADING: &str = "\u{fffc}";
 
-impl Section {
-    /// Returns whether `other` is the same section, regardless of content.
-    pub fn is_same_section(&self, other: &Self) -> bool {
-        self.path == other.path && self.occurrence == other.occurrence
-    }
-}
-
 /// Returns whether a character is a letter or a digit that a reader sees. Unicode counts the blank Hangul fillers as letters.
 pub fn is_legible(sign: char) -> bool {
     sign.is_alphanumeric() && !matches!(sign, '\u{115f}' | '\u{1160}' | '\u{3164}' | '\u{ffa0}')
