@@ -32,6 +32,9 @@ pub const DIRECT_MESSAGE: Retry = Retry { pauses: &[5, 300, 1_800, HOUR], ..DELI
 /// A message that reaches its channel more than an hour late is noise.
 pub const CHANNEL_MESSAGE: Retry = Retry { lifetime: Duration::HOUR, ..DELIVERY };
 
+/// A page that waits for the search index. Each request costs a search, and a tab can stay open for days.
+pub const INDEX_POLL: Retry = Retry { pauses: &[5, 10, 20, 40, 80, 160, 300], max_attempts: 10, lifetime: Duration::MAX };
+
 impl Retry {
     /// Returns the pause after the n-th attempt.
     pub fn pause_after(self, attempts: i32) -> Duration {
@@ -66,6 +69,11 @@ mod tests {
     #[test]
     fn a_jobs_pauses_double_up_to_five_minutes() {
         assert_eq!([1, 2, 3, 8, 9, 10, 1000].map(|attempts| JOB.pause_after(attempts).whole_seconds()), [1, 2, 4, 128, 256, 300, 300]);
+    }
+
+    #[test]
+    fn a_page_asks_about_the_index_ever_more_rarely_and_then_stops() {
+        assert_eq!(attempt_minutes(INDEX_POLL, |attempts, _| INDEX_POLL.pause_after(attempts)), [0, 0, 0, 0, 1, 2, 5, 10, 15, 20]);
     }
 
     #[test]

@@ -1,21 +1,18 @@
 //! "Decided before": the earlier designs that resemble an open proposal, at the bottom of the rail.
 
-use std::time::Duration;
-
 use api::search::ListRelatedDesigns;
 use leptos::prelude::*;
 use model::invisible::spell_out;
+use model::retry::INDEX_POLL;
 use model::search::{EarlierDecision, RelatedDesigns};
+use time::Duration;
 
 use super::context::ProposalPageContext;
 use crate::backend;
 use crate::components::{Icon, Refetchable, StageBadge};
 use crate::pages::links;
 
-/// How often the list is fetched while designs wait to be indexed.
-const INDEX_POLL: Duration = Duration::from_secs(5);
-
-/// Fetched after the page is shown, and again whenever typing pauses or the title changes.
+/// Fetched after the page is shown, again whenever typing pauses or the title changes, and a few times while designs wait to be indexed.
 fn use_related(ctx: &ProposalPageContext) -> Signal<RelatedDesigns> {
     let (page, proposal, paused) = (ctx.page, ctx.margin.proposal, ctx.margin.paused);
     let related = Refetchable::new(RelatedDesigns::default(), move || backend::call(ListRelatedDesigns { proposal }));
@@ -27,9 +24,16 @@ fn use_related(ctx: &ProposalPageContext) -> Signal<RelatedDesigns> {
         }
     });
     let is_behind = Memo::new(move |_| open_title.with(Option::is_some) && related.with(|related| related.incomplete.is_some()));
+    let attempts = RwSignal::new(1);
+    let poll = move || {
+        attempts.update(|attempts| *attempts += 1);
+        related.refetch();
+    };
     Effect::new(move || {
-        if is_behind.get()
-            && let Ok(timer) = set_interval_with_handle(move || related.refetch(), INDEX_POLL)
+        if !is_behind.get() {
+            attempts.set(1);
+        } else if INDEX_POLL.allows(attempts.get(), Duration::ZERO)
+            && let Ok(timer) = set_timeout_with_handle(poll, INDEX_POLL.pause_after(attempts.get()).unsigned_abs())
         {
             on_cleanup(move || timer.clear());
         }
