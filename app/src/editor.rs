@@ -14,7 +14,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlElement;
 
-pub use self::drafts::{keep_field, keep_field_at, list_field_drafts, load_field_draft, load_field_drafts};
+pub use self::drafts::{keep_field, keep_field_at, list_field_drafts, load_field_draft, load_field_drafts, replace_field};
 
 #[wasm_bindgen]
 extern "C" {

@@ -14,6 +14,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
     pub fn keep_field_at(field: &str, text: &str, path: Option<String>);
 
+    /// Changes a draft of the page at `path`, which may have been left, and keeps it where it is stored.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = replaceField)]
+    pub fn replace_field(field: &str, text: &str, path: Option<String>);
+
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFields)]
     fn find_kept_fields(prefix: &str, path: Option<String>) -> Promise;
 

@@ -1,6 +1,7 @@
 //! Tests of the acts that a page stores until the server has them.
 
 use app::components::{decode_outgoing, encode_outgoing};
+use model::error::AppError;
 use model::ids::ThreadId;
 use model::outgoing::{Act, Outgoing};
 use uuid::Uuid;
@@ -16,6 +17,29 @@ fn a_stored_act_comes_back_as_failed_with_its_id_and_its_words() {
         assert_eq!((again.id, again.thread(), &again.body, again.is_reworded), (ID, sent.thread(), &sent.body, is_reworded));
         assert!(again.failure.is_some());
     }
+}
+
+fn failure_after_reload(failure: AppError) -> AppError {
+    let act = Act::Reply { thread: ThreadId(Uuid::max()), draft: false };
+    let failed = Outgoing { id: ID, act, body: "Why?".into(), is_reworded: false, failure: Some(failure) };
+    decode_outgoing(&encode_outgoing(&failed)).unwrap().failure.unwrap()
+}
+
+#[test]
+fn a_refused_act_keeps_the_reason() {
+    for refusal in [AppError::conflict("passage-changed", "The text has changed.\nSelect it again."), AppError::invalid("body", "Say why.")]
+    {
+        assert_eq!(failure_after_reload(refusal.clone()), refusal);
+    }
+    assert_eq!(failure_after_reload(AppError::SignedOut).to_string(), "You were signed out when you sent this.");
+    let lost = failure_after_reload(AppError::Connection("You are offline.".into()));
+    assert_eq!(lost.to_string(), "The server had not confirmed this when you left the page.");
+}
+
+#[test]
+fn an_act_with_an_unknown_refusal_keeps_its_words() {
+    let head = serde_json::json!([ID, { "Start": { "on": null, "kind": "question", "draft": false } }, 0, "\"unknown\""]);
+    assert_eq!(decode_outgoing(&format!("{head}\nWhy?")).unwrap().body, "Why?");
 }
 
 #[test]

@@ -167,6 +167,8 @@ const quorum = {
     drafts.save({ team: currentTeam(path) ?? "", field, text }, document.querySelector(".review-bar[data-restricted]") !== null);
     noteDraftStored();
   },
+  /** Changes a draft of a page that may have been left. */
+  replaceField: (field: string, text: string, path?: string): void => drafts.replace({ team: currentTeam(path) ?? "", field, text }),
   /** Returns a field's draft, or null. */
   keptField(field: string, path?: string): Promise<string | null> {
     return drafts.load(currentTeam(path) ?? "", field);

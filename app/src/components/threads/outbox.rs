@@ -38,7 +38,10 @@ impl MarginState {
         let before = self.threads.with_untracked(|all| all.iter().find(|one| one.id == thread).cloned());
         self.threads.hold();
         self.show_outgoing(outgoing.clone());
-        unconfirmed::send(act::send(outgoing, self.proposal, self.offers.has_unsaved_edits), move |answer: Result<()>| {
+        unconfirmed::send(act::send(outgoing.clone(), self.proposal, self.offers.has_unsaved_edits), move |answer: Result<()>| {
+            if let Err(error) = &answer {
+                stored::replace(margin.proposal, &Outgoing { failure: Some(error.clone()), ..outgoing }, path.clone());
+            }
             match answer {
                 Ok(()) => margin.forget_outgoing(id, path),
                 Err(_) if margin.outbox.is_disposed() => {

@@ -56,6 +56,11 @@ export class FieldDrafts {
     if (!isStored || this.#outgoing.get(key)?.text) this.#enqueue(key, { ...draft, text: isStored ? "" : draft.text });
   }
 
+  /** Changes a draft where it is stored, so that a restricted design's words stay off this device after its page was left. */
+  replace(draft: FieldDraft): void {
+    if (this.#user) this.save(draft, readLocal(keyOf(this.#writerIn(draft.team), draft)) === null);
+  }
+
   /** Returns a field's draft, or null. */
   async load(team: string, field: string): Promise<string | null> {
     await this.#userKnown;
