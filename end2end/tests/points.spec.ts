@@ -112,6 +112,9 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
 
   await point.press('r')
   await expect(point.getByLabel('What is missing?')).toBeFocused()
+  await rita.keyboard.type(' ')
+  await button(point, 'Add to my review').click()
+  await expect(point.getByLabel('What is missing?'), 'it needs a reason').toBeFocused()
   await rita.keyboard.type('The reason.')
   await button(point, 'Add to my review').click()
   await confirmed(rita)

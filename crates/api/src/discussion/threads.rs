@@ -49,7 +49,7 @@ operations! {
     DraftReply { id: Option<CommentId>, thread: ThreadId, body: String } -> CommentId,
         rpc: "/rpc/threads/keep_reply", continue_as: true, limit: LongForm;
 
-    /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. "Won't do" needs a body.
+    /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. Only "Done" needs no body.
     /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
     AnswerPoint {
         id: Option<CommentId>,

@@ -80,8 +80,13 @@ async fn each_outcome_has_its_own_conditions(db: PgPool) {
     let proposal = world.sent_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     assert_eq!(invalid_field(answer(&world, &world.ada, thread, Outcome::WontDo, "").await), "body");
+    for blank in ["", " \n"] {
+        assert_eq!(invalid_field(answer(&world, &world.bo, thread, Outcome::NotYet, blank).await), "body");
+    }
+    let comment = answer(&world, &world.bo, thread, Outcome::NotYet, "Still twice.").await.unwrap();
+    assert_eq!(invalid_field(world.service.call(&world.bo, EditComment { comment, body: String::new() }).await), "body");
     for (who, outcome) in [(&world.bo, Outcome::Done), (&world.ada, Outcome::NotYet)] {
-        assert!(matches!(answer(&world, who, thread, outcome, "").await, Err(AppError::Forbidden(_))));
+        assert!(matches!(answer(&world, who, thread, outcome, "See the text.").await, Err(AppError::Forbidden(_))));
     }
     let suggestion = world.suggest(proposal, "One table", "Two tables").await;
     assert_eq!(conflict_code(answer(&world, &world.ada, suggestion, Outcome::Done, "").await), "undecided");

@@ -1,14 +1,16 @@
 //! Checking one's own point after an answer or a new revision: Satisfied resolves it at once, and Not yet drafts a reply that reopens it.
 
 use leptos::ev::{MouseEvent, SubmitEvent};
+use leptos::html::Textarea;
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::outgoing::Act;
 use model::thread::{ChangeChoice, Outcome, Thread};
 
 use super::{advance, key_if_active};
+use crate::components::forms::field::has_words;
 use crate::components::threads::margin::MarginState;
-use crate::components::{CommentField, FieldDraft, Icon, Toasts, comment_words, focus_id, submit_on_enter};
+use crate::components::{CommentField, FieldDraft, Icon, Toasts, comment_words, focus_id, lacks_picture, submit_on_enter};
 
 #[component]
 pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl IntoView {
@@ -51,8 +53,12 @@ pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl 
 #[component]
 fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl IntoView {
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
+    let text_input = NodeRef::<Textarea>::new();
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
+        if !has_words(text_input) {
+            return;
+        }
         advance(&margin, id);
         margin.post(
             Act::Answer { thread: id, outcome: Outcome::NotYet, changes: ChangeChoice::default() },
@@ -75,6 +81,8 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
                     aria-label="What is missing?"
                     data-comment=""
                     placeholder="What is missing?"
+                    required=move || lacks_picture(reason.text)
+                    node_ref=text_input
                     prop:value=move || comment_words(reason.text)
                     on:focus=move |_| asked.set(true)
                     on:input=move |event| reason.on_input(event)

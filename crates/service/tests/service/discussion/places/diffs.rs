@@ -59,7 +59,7 @@ async fn a_card_shows_only_its_own_passage_since_its_reviewer_last_looked(db: Pg
 
     after(text.replace("seven", "ten")).await;
     world.send(proposal).await.unwrap();
-    world.service.call(&world.bo, AnswerPoint::new(thread, Outcome::NotYet, "")).await.unwrap();
+    world.service.call(&world.bo, AnswerPoint::new(thread, Outcome::NotYet, "Still open.")).await.unwrap();
     world.review(&world.bo, proposal, 2, Verdict::RequestChanges).await.unwrap();
     assert_eq!(after(text.replace("seven", "fourteen")).await.html, "We retry for <del>ten</del><ins>fourteen</ins> days.");
 }

@@ -25,7 +25,7 @@ async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool
     world.service.call(&world.ada, ResolveThread { thread: blocking, resolved: true }).await.unwrap();
     world.service.call(&world.ada, RejectSuggestion { thread: suggestion, edition: 1, reason: String::new() }).await.unwrap();
     for thread in [blocking, suggestion] {
-        answer(&world, &world.bo, thread, Outcome::NotYet, "").await.unwrap();
+        answer(&world, &world.bo, thread, Outcome::NotYet, "Still open.").await.unwrap();
     }
     assert!(!world.unmet_requirements(proposal).await.contains(&NoBlockingThread));
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
@@ -79,7 +79,7 @@ async fn an_approval_resolves_exactly_the_points_that_the_page_counted(db: PgPoo
         |verdict| SubmitReview { proposal, revision: 1, verdict, summary: String::new(), sent: None, resolve_own: true, as_point: false };
     world.service.call(&world.bo, review(Verdict::Comment)).await.unwrap();
     let disputed = world.start_thread(&world.bo, proposal, "entries", Kind::Question).await;
-    answer(&world, &world.bo, disputed, Outcome::NotYet, "").await.unwrap();
+    answer(&world, &world.bo, disputed, Outcome::NotYet, "Still open.").await.unwrap();
     let draft = NewThread { proposal, place: ThreadTarget::Whole, quote: String::new(), kind: Kind::Nit, body: "Hm.".into(), draft: true };
     world.service.call(&world.bo, StartThread { id: None, thread: draft }).await.unwrap();
     let list = async || world.service.call(&world.bo, ListThreads { proposal }).await.unwrap().into_iter();
