@@ -149,11 +149,12 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
   const words = composer.getByLabel('Your comment')
   await expect(words).toBeFocused()
   await expect(composer.locator('blockquote')).toHaveText('The ledger has one replica.')
+  await keyboard.type('What happens when it is lost?')
   await keyboard.press(composer.getByRole('button', { name: 'Blocking' }), 'Space')
   await expect(composer.getByRole('button', { name: 'Blocking' })).toHaveAttribute('aria-pressed', 'true')
-  await keyboard.tabTo(words, 'Shift+Tab')
-  await keyboard.type('What happens when it is lost?')
   await audit(page)
+  // The shortcut works from anywhere in the form.
+  await expect(composer.getByRole('button', { name: 'Blocking' })).toBeFocused()
   await keyboard.keys('ControlOrMeta+Enter')
   await confirmed(page)
   // The focus moves from the form to the new thread.

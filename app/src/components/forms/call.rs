@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
 use web_sys::{FormData, HtmlFormElement, HtmlSelectElement, UrlSearchParams};
 
+use crate::components::submit_on_enter;
 use crate::{backend, unconfirmed};
 
 /// A handle on an operation that allows one call at a time.
@@ -99,11 +100,14 @@ pub fn CallForm<F: Operation>(
     /// For submitting the form from code.
     #[prop(optional)]
     node_ref: NodeRef<html::Form>,
+    /// Whether Command+Enter and Control+Enter submit it.
+    #[prop(optional)]
+    has_shortcut: bool,
     /// The buttons and fields. Field names must match the operation's.
     children: Children,
 ) -> impl IntoView {
     let submit = Callback::new(move |fields| to.post("application/x-www-form-urlencoded", fields));
-    render_form(backend::address::<F>(), class, node_ref, submit, children)
+    render_form(backend::address::<F>(), class, node_ref, has_shortcut, submit, children)
 }
 
 /// Submits the form of a `<select>` when its value changes.
@@ -119,6 +123,7 @@ fn render_form(
     address: &'static str,
     class: &'static str,
     node_ref: NodeRef<html::Form>,
+    has_shortcut: bool,
     submit: Callback<String>,
     children: Children,
 ) -> AnyView {
@@ -130,9 +135,14 @@ fn render_form(
             }
         }
     };
+    let on_key = move |event| {
+        if has_shortcut {
+            submit_on_enter(event);
+        }
+    };
     let class = (!class.is_empty()).then_some(class);
     view! {
-        <form action=backend::with_actor(address) method="post" class=class node_ref=node_ref on:submit=on_submit>
+        <form action=backend::with_actor(address) method="post" class=class node_ref=node_ref on:submit=on_submit on:keydown=on_key>
             {children()}
         </form>
     }

@@ -4,7 +4,7 @@ use api::standing::CorrectSummary;
 use leptos::prelude::*;
 use model::decision::MAX_SUMMARY;
 
-use crate::components::{Call, CallForm, Dialog, DialogActions, FieldDraft, close_on_success, submit_on_enter};
+use crate::components::{Call, CallForm, Dialog, DialogActions, FieldDraft, close_on_success};
 
 #[component]
 pub fn CorrectionDialog(
@@ -26,7 +26,7 @@ pub fn CorrectionDialog(
     close_on_success(correct.value(), open, done);
     view! {
         <Dialog open title="Correct the summary">
-            <CallForm to=correct class="stack">
+            <CallForm to=correct class="stack" has_shortcut=true>
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="number" value=number.to_string()/>
                 <input type="hidden" name="version" value=version.to_string()/>
@@ -40,7 +40,6 @@ pub fn CorrectionDialog(
                         maxlength=MAX_SUMMARY.to_string()
                         prop:value=words.text
                         on:input=move |event| words.on_input(event)
-                        on:keydown=submit_on_enter
                     ></textarea>
                     <span class="hint">"The record keeps the earlier words, and names you. To change what was decided, propose a change instead."</span>
                 </label>

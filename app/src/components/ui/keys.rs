@@ -12,12 +12,15 @@ pub fn shortcut_key(event: &KeyboardEvent) -> Option<String> {
     (editor::is_single_key(event) && !event.default_prevented()).then(|| event.key())
 }
 
-/// Submits a field's form on Command+Enter or Control+Enter, or presses its button with `data-usual` if it has one.
+/// Submits a form on Command+Enter or Control+Enter, or presses its button with `data-usual` if it has one. Listen on the form itself, so
+/// that the keys work wherever the focus is in it.
 pub fn submit_on_enter(event: KeyboardEvent) {
     if event.key() != "Enter" || !(event.meta_key() || event.ctrl_key()) {
         return;
     }
     event.prevent_default();
+    // A second listener must not submit the form again.
+    event.stop_propagation();
     let Ok(Some(form)) = event_target::<Element>(&event).closest("form") else { return };
     match form.query_selector("[data-usual]") {
         Ok(Some(button)) => button.unchecked_into::<HtmlElement>().click(),

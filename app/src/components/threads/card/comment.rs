@@ -15,7 +15,6 @@ use super::state::Card;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_after_render, focus_field};
-use crate::components::ui::keys::submit_on_enter;
 use crate::components::{
     Avatar, Call, CallError, CallForm, CommentField, FieldDraft, Icon, Timestamp, comment_words, lacks_picture, via_token,
 };
@@ -171,7 +170,7 @@ fn EditForm(id: CommentId, body: String, as_typed: Option<String>, editing: RwSi
         }
     });
     view! {
-        <CallForm to=edit class="thread-form">
+        <CallForm to=edit class="thread-form" has_shortcut=true>
             <input type="hidden" name="comment" value=id.to_string()/>
             <CommentField text=typed.text>
                 <textarea
@@ -183,7 +182,6 @@ fn EditForm(id: CommentId, body: String, as_typed: Option<String>, editing: RwSi
                     node_ref=text_input
                     prop:value=move || comment_words(typed.text)
                     on:input=move |event| typed.on_input(event)
-                    on:keydown=submit_on_enter
                 ></textarea>
             </CommentField>
             <CallError of=edit.value()/>

@@ -96,7 +96,7 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         });
     });
     view! {
-        <form class="thread-form" on:submit=submit>
+        <form class="thread-form" on:submit=submit on:keydown=submit_on_enter>
             <CommentField text=draft.text>
                 <textarea
                     class="input"
@@ -107,7 +107,6 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
                     node_ref=text_input
                     prop:value=move || comment_words(draft.text)
                     on:input=move |event| draft.on_input(event)
-                    on:keydown=submit_on_enter
                 ></textarea>
             </CommentField>
             <div class="line" data-posts="">

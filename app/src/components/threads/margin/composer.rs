@@ -89,12 +89,17 @@ fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
             class="thread composer thread-form"
             id="new-thread"
             aria-label="New comment"
+            // Safari gives no focus to a clicked button, so the form takes it and still gets the keys.
+            tabindex="-1"
             data-active="true"
             data-whole=move || margin.composer.draft.with(|draft| draft.as_ref().is_some_and(|draft| draft.on.is_none()))
             data-replaced=move || margin.has_typed_replacement()
             on:submit=submit
             on:focusin=move |_| margin.active.set(None)
-            on:keydown=move |event| cancel_if_empty(&margin, &event)
+            on:keydown=move |event| {
+                cancel_if_empty(&margin, &event);
+                submit_on_enter(event);
+            }
         >
             {move || quote().map(|quote| view! { <blockquote class="quote">{quote}</blockquote> })}
             {move || replaced.get().map(|on| view! { <ReplacementField on replacement/> })}
@@ -121,7 +126,6 @@ fn BodyField(text: RwSignal<String>, text_input: NodeRef<Textarea>, is_reason: S
                 node_ref=text_input
                 prop:value=move || comment_words(text)
                 on:input=move |event| text.set(field_text(&event))
-                on:keydown=submit_on_enter
             ></textarea>
         </CommentField>
     }

@@ -68,7 +68,7 @@ fn FailedAct(outgoing: Outgoing) -> impl IntoView {
         margin.send(Outgoing { failure: None, ..again }, toasts);
     };
     view! {
-        <form class="failed-act" aria-label=title tabindex="-1" on:submit=retry>
+        <form class="failed-act" aria-label=title tabindex="-1" on:submit=retry on:keydown=submit_on_enter>
             <strong>{title}</strong>
             {has_words.then(|| view! { <FailedWords id body/> })}
             <CallError of=failure.read_only()/>
@@ -113,7 +113,6 @@ fn FailedWords(id: Uuid, body: String) -> impl IntoView {
                 required=move || lacks_picture(text)
                 prop:value=move || comment_words(text)
                 on:input=on_input
-                on:keydown=submit_on_enter
                 on:focus=move |_| hold(true)
                 on:blur=move |_| hold(false)
             ></textarea>

@@ -113,7 +113,7 @@ pub(crate) fn SendDialog() -> impl IntoView {
     };
     view! {
         <Dialog open title=label>
-            <form class="send-form" on:submit=submit>
+            <form class="send-form" on:submit=submit on:keydown=submit_on_enter>
                 <div class="send-fields">
                     <NoteField note/>
                     <div class="send-reviewers">
@@ -197,7 +197,7 @@ fn NoteField(note: FieldDraft) -> impl IntoView {
     view! {
         <label class="field">
             <span class="label">{question}</span>
-            <textarea class="input request-field" data-comment="" prop:value=note.text on:input=move |event| note.on_input(event) on:keydown=submit_on_enter></textarea>
+            <textarea class="input request-field" data-comment="" prop:value=note.text on:input=move |event| note.on_input(event)></textarea>
             <Show when=move || ctx.newest_revision() == 0>
                 <span class="hint">"Reviewers see this above revision 1, a frozen copy of the text. You can keep writing."</span>
             </Show>

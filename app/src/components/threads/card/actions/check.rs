@@ -73,7 +73,7 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
         focus_id(format!("thread-{id}"));
     };
     view! {
-        <form class="thread-form" on:submit=submit>
+        <form class="thread-form" on:submit=submit on:keydown=submit_on_enter>
             <CommentField text=reason.text>
                 <textarea
                     class="input"
@@ -86,7 +86,6 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
                     prop:value=move || comment_words(reason.text)
                     on:focus=move |_| asked.set(true)
                     on:input=move |event| reason.on_input(event)
-                    on:keydown=submit_on_enter
                 ></textarea>
             </CommentField>
             <div class="line">

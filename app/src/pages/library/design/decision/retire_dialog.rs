@@ -48,7 +48,7 @@ fn retire_form(risks: Risks, risk: RiskId, words: String, link: Option<String>) 
         retire.send(&RetireRisk { team: risks.team.get_value(), number: risks.number, risk, reason: reason.get_untracked() });
     };
     view! {
-        <form class="stack retire-form" on:submit=submit>
+        <form class="stack retire-form" on:submit=submit on:keydown=submit_on_enter>
             <p>{words} " " {link.map(|link| view! { <a class="small" href=link>"Read the comments"</a> })}</p>
             <label class="field">
                 <span class="label">"Why does it no longer apply?"</span>
@@ -58,7 +58,6 @@ fn retire_form(risks: Risks, risk: RiskId, words: String, link: Option<String>) 
                     autofocus=true
                     maxlength=MAX_WORDS.to_string()
                     on:input=move |event| reason.set(event_target_value(&event))
-                    on:keydown=submit_on_enter
                 ></textarea>
             </label>
             <p class="hint">"The record keeps the risk, with your name and your reason. This cannot be undone."</p>

@@ -134,7 +134,7 @@ fn ReplyForm(card: Card, thread: ThreadId) -> impl IntoView {
         close();
     });
     view! {
-        <CallForm to=reply class="stack tight">
+        <CallForm to=reply class="stack tight" has_shortcut=true>
             <input type="hidden" name="thread" value=thread.to_string()/>
             <QuestionField typed label="Your comment" hint="Everyone who commented here is notified."/>
             <CallError of=reply.value()/>

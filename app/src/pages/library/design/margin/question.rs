@@ -7,7 +7,7 @@ use model::ids::ThreadId;
 use model::selection::RawSelection;
 
 use super::Margin;
-use crate::components::{Call, CallError, CallForm, CommentField, FieldDraft, SubmitButton, comment_words, lacks_picture, submit_on_enter};
+use crate::components::{Call, CallError, CallForm, CommentField, FieldDraft, SubmitButton, comment_words, lacks_picture};
 use crate::editor;
 use crate::pages::signing_in::auth::on_success;
 
@@ -52,7 +52,7 @@ pub(super) fn AskForm(margin: Margin, range: (u32, u32), done: Callback<Option<T
     });
     let (from, to) = range;
     view! {
-        <CallForm to=ask class="stack tight">
+        <CallForm to=ask class="stack tight" has_shortcut=true>
             <input type="hidden" name="team" value=margin.team.get_value()/>
             <input type="hidden" name="number" value=margin.number.to_string()/>
             <input type="hidden" name="version" value=margin.version.to_string()/>
@@ -84,7 +84,6 @@ pub(super) fn QuestionField(typed: FieldDraft, label: &'static str, hint: &'stat
                 required=move || lacks_picture(typed.text)
                 prop:value=move || comment_words(typed.text)
                 on:input=move |event| typed.on_input(event)
-                on:keydown=submit_on_enter
             ></textarea>
         </CommentField>
         <p class="muted small">{hint}</p>

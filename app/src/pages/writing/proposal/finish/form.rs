@@ -8,7 +8,7 @@ use model::thread::{Kind, Thread};
 
 use crate::components::{
     Call, CallError, CallForm, CommentField, FailedActsWarning, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, comment_words,
-    first_words, lacks_picture, plain_words, submit_on_enter,
+    first_words, lacks_picture, plain_words,
 };
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
@@ -48,7 +48,7 @@ pub(super) fn ReviewForm(
     let own = Memo::new(move |_| threads.with(|all| all.iter().filter(|thread| thread.is_resolved_by_approval()).count()));
     let label = move || submit_label(verdict.get(), if resolves.get() { own.get() } else { 0 });
     view! {
-        <CallForm to=submit class="stack tight">
+        <CallForm to=submit class="stack tight" has_shortcut=true>
             <input type="hidden" name="proposal" value=proposal.to_string()/>
             <input type="hidden" name="revision" value=revision.to_string()/>
             {sent.map(|sent| view! { <input type="hidden" name="sent" value=sent.to_string()/> })}
@@ -67,7 +67,6 @@ pub(super) fn ReviewForm(
                     required=move || needs_summary() && lacks_picture(summary.text)
                     prop:value=move || comment_words(summary.text)
                     on:input=move |event| summary.on_input(event)
-                    on:keydown=submit_on_enter
                 ></textarea>
             </CommentField>
             <DraftList/>
@@ -169,7 +168,6 @@ fn verdict_option(each: Verdict, verdict: RwSignal<Option<Verdict>>) -> impl Int
                 required
                 prop:checked=move || verdict.get() == Some(each)
                 on:change=move |_| verdict.set(Some(each))
-                on:keydown=submit_on_enter
             />
             <strong>{name}</strong> " " <span class="muted">{meaning}</span>
         </label>
