@@ -6,7 +6,7 @@ import { client, commandLine } from '../fixtures/agents/command-line.ts'
 import { generated } from '../fixtures/agents/generated.ts'
 import { callTool, mcp } from '../fixtures/agents/mcp.ts'
 import { confirmMerge, openRecord } from '../fixtures/pages/merge.ts'
-import { card, comment, suggest } from '../fixtures/pages/points.ts'
+import { button, card, comment, openCard, suggest } from '../fixtures/pages/points.ts'
 import { act, chooseMode, hydrated, replaceWords, saved, submitReview, typeAtEnd } from '../fixtures/pages/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { open } from '../fixtures/setups/review.ts'
@@ -59,6 +59,7 @@ for (const [door, connect] of Object.entries({ 'the command line': commandLine, 
         agent.change(EDITS),
       ])
       await Promise.all([saved(cy), saved(rita)])
+      await button(await openCard(rita, 'the autumn'), 'Post now').click()
       const points = await agent.wait()
       expect(points.map(({ words }) => words)).toEqual([expect.stringContaining('the autumn')])
       await points[0]?.settle()

@@ -35,8 +35,9 @@ test('draft comments are private until the review is submitted', { tag: '@main' 
   await button(await openCard(page, 'Which disk?'), 'Discard').click()
   await expect(card(page, 'Which disk?')).toHaveCount(0)
 
-  // A suggestion made now becomes a draft too.
+  // A typed suggestion is a draft too.
   await chooseMode(page, 'Suggest')
+  await expect(page.getByText('Only you see your suggestions until you finish your review.')).toBeInViewport()
   await replaceWords(page, 'A disk a year', 'Two disks a year')
   const suggestion = (page: Page) => page.getByRole('article', { name: 'Suggestion by Rita' })
   await expect(suggestion(page).getByText('Not sent', { exact: true })).toBeVisible()

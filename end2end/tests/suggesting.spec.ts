@@ -172,11 +172,12 @@ test('a reviewer chooses to suggest, which the browser remembers, and is asked a
   await expect(bar(cy.page).getByRole('link', { name: 'Suggest' })).toHaveAttribute('aria-current', 'true')
   await replaceWords(cy.page, 'twice', 'once')
   await saved(cy.page)
+  await expect(cy.page.getByRole('article', { name: 'Suggestion by Cy' })).toContainText('Not sent')
   await chooseMode(cy.page, 'Edit')
   await expect(question).toBeVisible()
   await audit(cy.page)
   await cy.page.getByRole('button', { name: 'Become an author' }).click()
-  // Their own suggestion now appears as it does for everyone, and typing edits the text.
+  // Their own suggestion now appears like anybody’s, and typing edits the text.
   await expect(editor(cy.page).locator('ins')).toHaveText('once')
   await cy.page.locator('.cm-content[contenteditable="true"]').click()
   await cy.page.keyboard.press('ControlOrMeta+End')

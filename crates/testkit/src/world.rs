@@ -8,7 +8,7 @@ use api::proposals::SendForReview;
 use api::reviews::{GetGate, GetReviewBoard, SubmitReview};
 use api::suggestions::Suggest;
 use api::teams::ChangePolicy;
-use api::threads::StartThread;
+use api::threads::{PublishDraft, StartThread};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use bus::Bus;
@@ -173,8 +173,21 @@ impl World {
         SuggestedEdit { start, end, original: original.into(), replacement: replacement.into() }
     }
 
-    /// Suggests a replacement as Bo.
+    /// Suggests a replacement as Bo, for everybody to see.
     pub async fn suggest(&self, proposal: ProposalId, original: &str, replacement: &str) -> ThreadId {
+        let thread = self.type_suggestion(proposal, original, replacement).await;
+        self.post_if_draft(&self.bo, thread).await;
+        thread
+    }
+
+    pub async fn post_if_draft(&self, who: &Caller, thread: ThreadId) {
+        if db::drafts::find_proposal(&self.db, thread, who.account).await.unwrap().is_some() {
+            self.service.call(who, PublishDraft { thread }).await.unwrap();
+        }
+    }
+
+    /// Types a replacement as Bo in Suggest mode. During a review it is a draft.
+    pub async fn type_suggestion(&self, proposal: ProposalId, original: &str, replacement: &str) -> ThreadId {
         let (thread, edit) = (ThreadId(fresh_id()), self.suggested_edit(proposal, original, replacement).await);
         let taken = self
             .service

@@ -62,6 +62,11 @@ impl ProposalState {
         }
     }
 
+    /// Returns whether somebody's new comments and suggestions join their unsent review.
+    pub fn joins_review(self, is_author: bool) -> bool {
+        self == Self::InReview && !is_author
+    }
+
     /// Returns whether its text can still change.
     pub fn is_open(self) -> bool {
         matches!(self, Self::Draft | Self::InReview)

@@ -3,6 +3,7 @@
 mod accepted_threads;
 mod comments;
 mod debates;
+mod draft_suggestions;
 mod drafts;
 mod formatting;
 mod late_drafts;

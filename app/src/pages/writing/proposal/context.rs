@@ -277,7 +277,7 @@ fn new_margin(
         })),
         held_button: RwSignal::default(),
         is_awaited: flag(Box::new(move |page| page.awaited.iter().any(|person| person.id == Some(me)))),
-        is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !page.is_author(me))),
+        is_reviewer: flag(Box::new(move |page| page.state.joins_review(page.is_author(me)))),
     };
     let round = Memo::new(move |_| page.with(|page| round(page, me)));
     let newest = Memo::new(move |_| page.with(ProposalPage::newest_revision));

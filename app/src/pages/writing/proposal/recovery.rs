@@ -161,10 +161,11 @@ fn SuggestButton() -> impl IntoView {
     Effect::new(move |_| {
         if let Some(Ok(count)) = suggest.value().get() {
             rejected.discard(ctx.save_state, move || {
+                let place = if ctx.margin.user.is_reviewer.get_untracked() { " in your unsent review" } else { "" };
                 toasts.show(if count == 1 {
-                    "Your change is now a suggestion.".into()
+                    format!("Your change is now a suggestion{place}.")
                 } else {
-                    format!("Your changes are now {count} suggestions.")
+                    format!("Your changes are now {count} suggestions{place}.")
                 });
                 ctx.margin.threads.refetch();
                 rejected.remount.notify();

@@ -9,6 +9,7 @@ use model::proposal::mode::EditorMode;
 use model::revision::ComparisonSide;
 use model::save_state::{SaveState, SaveStatus};
 use model::selection::ShownTexts;
+use model::suggestion::{Suggestion, SuggestionState};
 
 use super::author_notice::AuthorNotice;
 use super::context::ProposalPageContext;
@@ -57,6 +58,7 @@ pub(super) fn WriteView() -> impl IntoView {
     view! {
         <Show when=move || warned.get()><AuthorNotice/></Show>
         <UnsavedChanges mount_point remount/>
+        <Show when=move || mode.get() == EditorMode::Suggesting && ctx.margin.user.is_reviewer.get()><PrivateSuggestionsNote/></Show>
         <NoOfflineCopyNotice/>
         <article
             class="desk-text"
@@ -72,6 +74,21 @@ pub(super) fn WriteView() -> impl IntoView {
         <noscript inner_html=r#"<p class="notice">Writing needs JavaScript. Reading works without it.</p>"#></noscript>
     }
     .into_any()
+}
+
+/// Tells a reviewer who sees what they type. Typing on a posted suggestion is like editing a posted comment.
+#[component]
+fn PrivateSuggestionsNote() -> impl IntoView {
+    let threads = expect_context::<ProposalPageContext>().margin.threads;
+    let is_own_and_open = |suggestion: &Suggestion| suggestion.mine && suggestion.state == SuggestionState::Open;
+    let words = move || {
+        if threads.with(|all| all.iter().any(|thread| !thread.draft && thread.suggestion.as_ref().is_some_and(is_own_and_open))) {
+            "New suggestions wait for your review. Changes to posted ones show at once."
+        } else {
+            "Only you see your suggestions until you finish your review."
+        }
+    };
+    view! { <p class="private-suggestions">{words}</p> }
 }
 
 /// Warns while pending changes exist only in this page because no offline copy is allowed.

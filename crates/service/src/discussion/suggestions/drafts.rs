@@ -1,4 +1,4 @@
-//! Draft suggestions, private until their author submits a review. While someone has drafts, their new suggestions are drafts too.
+//! Draft suggestions, private until their author submits a review. A reviewer's new suggestions are drafts, as their comments are.
 
 use api::suggestions::MoveSuggestionToDrafts;
 use async_trait::async_trait;
@@ -6,7 +6,7 @@ use db::context::ProposalContext;
 use db::inbox::DoneFilter;
 use db::suggestions::EditRow;
 use model::account::Caller;
-use model::ids::{ProposalId, ThreadId};
+use model::ids::ThreadId;
 use model::role::Permission;
 use model::suggestion::{SuggestionSaveResult, SuggestionState};
 use sqlx::PgConnection;
@@ -15,15 +15,14 @@ use super::decide::{already_decided, no_suggestion};
 use super::save::{id_taken, new_thread, too_many_threads};
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::review::reviews::authors;
 use crate::{Error, Handle, Result, Service};
 
-/// Whether an unpublished suggestion is a draft: it is one already, or the caller has drafts that wait for their review. An author's
-/// answers wait for a revision instead.
-pub(super) async fn should_be_draft(change: &mut Change, proposal: ProposalId, thread: ThreadId) -> sqlx::Result<bool> {
+/// Whether an unpublished suggestion is a draft: it is one already, or the caller is a reviewer now.
+pub(super) async fn should_be_draft(change: &mut Change, context: &ProposalContext, thread: ThreadId) -> sqlx::Result<bool> {
     let account = change.by.account;
-    Ok(db::drafts::find_proposal(&mut *change.tx, thread, account).await?.is_some()
-        || db::drafts::count(&mut *change.tx, proposal, account).await?
-            > db::drafts::count_answers(&mut *change.tx, proposal, account).await?)
+    let is_author = authors(&mut *change.tx, context, i64::MAX).await?.contains(&account);
+    Ok(context.state.joins_review(is_author) || db::drafts::find_proposal(&mut *change.tx, thread, account).await?.is_some())
 }
 
 /// Returns whether a suggestion has comments or draft replies, which must not be deleted with its thread.

@@ -57,7 +57,7 @@ impl Handle<Suggest> for Service {
         self.charge(caller, Cost::Comment)?;
         match self.save_suggestions(caller, grant, proposal, &suggested).await {
             Err(refusal @ Error(AppError::Conflict { .. })) if !suggested.is_empty() => {
-                self.answer_repeated(caller, &suggested).await?.ok_or(refusal)
+                self.answer_repeated(caller, proposal, &suggested).await?.ok_or(refusal)
             }
             saved => saved,
         }
@@ -82,7 +82,7 @@ impl Service {
         for (&SuggestionInput { thread, .. }, edits) in suggested.iter().zip(&placed) {
             let state = lock_own(&mut change, proposal, thread).await?;
             // A token's verdict publishes no drafts, so its suggestions are never drafts.
-            let is_draft = state.is_none() && caller.token.is_none() && drafts::should_be_draft(&mut change, proposal, thread).await?;
+            let is_draft = state.is_none() && caller.token.is_none() && drafts::should_be_draft(&mut change, &context, thread).await?;
             any_public |= !is_draft;
             outcomes.push(match (state, edits) {
                 (Some(state), _) if state != SuggestionState::Open => SuggestionSaveResult::Decided,
@@ -110,10 +110,19 @@ impl Service {
 
     /// Returns the outcomes of a request that asks for nothing new. A browser that missed an answer repeats it, even after the merge,
     /// and would otherwise keep the suggestions as unsent for good.
-    async fn answer_repeated(&self, caller: &Caller, suggested: &[SuggestionInput]) -> Result<Option<Vec<SuggestionSaveResult>>> {
+    async fn answer_repeated(
+        &self,
+        caller: &Caller,
+        proposal: ProposalId,
+        suggested: &[SuggestionInput],
+    ) -> Result<Option<Vec<SuggestionSaveResult>>> {
         let threads: Vec<ThreadId> = suggested.iter().map(|one| one.thread).collect();
-        let rows = db::suggestions::list_by_threads(&self.db, &threads).await?;
-        let stored = db::suggestions::list_edits(&self.db, &threads).await?;
+        let mut rows = db::suggestions::list_by_threads(&self.db, &threads).await?;
+        let mut stored = db::suggestions::list_edits(&self.db, &threads).await?;
+        for (row, edits) in db::drafts::list_suggestions(&self.db, proposal, caller.account).await? {
+            stored.extend(edits.into_iter().map(|edit| (row.thread, edit)));
+            rows.push(row);
+        }
         let outcome = |SuggestionInput { thread, edits, .. }: &SuggestionInput| {
             let row = rows.iter().find(|row| row.thread == *thread && row.by.id == Some(caller.account))?;
             let stored = stored.iter().filter(|(of, _)| of == thread).map(|(_, edit)| (&edit.passage.quote, &edit.replacement));

@@ -31,7 +31,7 @@ async fn threads(world: &World, who: &Caller, proposal: ProposalId) -> Vec<Threa
 }
 
 /// Returns the contents of every table except `drafts`.
-async fn dump_other_tables(db: &PgPool) -> Vec<(String, String)> {
+pub(super) async fn dump_other_tables(db: &PgPool) -> Vec<(String, String)> {
     let tables = "select table_name::text from information_schema.tables
         where table_schema = 'public' and table_type = 'BASE TABLE' and table_name <> 'drafts' order by 1";
     let tables: Vec<String> = sqlx::query_scalar(tables).fetch_all(db).await.unwrap();
@@ -103,11 +103,11 @@ async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool)
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let asked = world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
-    // Others see the suggestion until Bo turns it into a draft. His later suggestions are drafts too.
+    // Others see the posted suggestion until Bo turns it into a draft again.
     let first = world.suggest(proposal, "Every", "Each").await;
     world.service.call(&world.bo, MoveSuggestionToDrafts { thread: first }).await.unwrap();
     let before = dump_other_tables(&world.db).await;
-    let second = world.suggest(proposal, "One table", "Two tables").await;
+    let second = world.type_suggestion(proposal, "One table", "Two tables").await;
     world.service.call(&world.bo, DraftReply { id: None, thread: asked, body: "For the audit.".into() }).await.unwrap();
     assert_eq!(dump_other_tables(&world.db).await, before);
     let seen = threads(&world, &world.ada, proposal).await;
@@ -139,7 +139,8 @@ async fn a_draft_can_be_published_alone_and_a_discarded_draft_is_never_published
     let asked = world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
     let comment = save_draft(&world, &world.bo, proposal, "entries", Kind::Nit).await.unwrap();
     let reply = world.service.call(&world.bo, DraftReply { id: None, thread: asked, body: "For the audit.".into() }).await.unwrap();
-    let [alone, never] = [world.suggest(proposal, "Every", "Each").await, world.suggest(proposal, "One table", "Two tables").await];
+    let [alone, never] =
+        [world.type_suggestion(proposal, "Every", "Each").await, world.type_suggestion(proposal, "One table", "Two tables").await];
     for (draft, told) in [(ThreadId(reply.0), "Bo replied on “twice”"), (alone, "Bo suggested changes (and 1 more)")] {
         world.service.call(&world.bo, PublishDraft { thread: draft }).await.unwrap();
         assert_eq!(world.your_turn(&world.ada).await, [told]);

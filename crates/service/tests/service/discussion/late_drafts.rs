@@ -43,7 +43,7 @@ async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let drafts = [draft(&world, proposal, "twice").await, draft(&world, proposal, "One table holds the entries.").await];
-    let suggestion = world.suggest(proposal, "payment", "refund").await;
+    let suggestion = world.type_suggestion(proposal, "payment", "refund").await;
     world.write(&world.ada, proposal, &TEXT.replace("\n## Storage\n\nOne table holds the entries.\n", "")).await;
     merge(&world, proposal).await;
     assert_eq!(world.your_turn(&world.bo).await, ["Ada merged revision 2 before you sent your 3 comments"]);

@@ -286,7 +286,10 @@ impl Scene {
     }
 
     pub async fn own_suggestion(&self) {
-        self.world.service.call(&self.world.di, Suggest { proposal: self.proposal, suggested: self.suggestion().await }).await.unwrap();
+        let suggested = self.suggestion().await;
+        let thread = suggested[0].thread;
+        self.world.service.call(&self.world.di, Suggest { proposal: self.proposal, suggested }).await.unwrap();
+        self.world.post_if_draft(&self.world.di, thread).await;
     }
 
     /// An edit that never reached the server.
