@@ -49,7 +49,8 @@ pub use loading::refetchable::Refetchable;
 pub use loading::resource::{PageResource, ResourceView, live_resource, page_resource};
 pub use loading::resting::Resting;
 pub use picker::{
-    ChosenRows, FIELD_HINT, InvitationControls, MadeLink, Picker, PickerField, chosen_row, person_row, remove_button, saved_role,
+    ChosenRows, FIELD_HINT, InvitationControls, MadeLink, MemberField, Picker, PickerField, chosen_row, person_row, remove_button,
+    saved_role,
 };
 pub use reviews::correction_dialog::CorrectionDialog;
 pub use reviews::guest_list::{GuestList, guest_row};

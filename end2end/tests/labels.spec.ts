@@ -24,7 +24,7 @@ test('a label filters designs and applies its merge rules', async ({ team }) => 
   const rules = ada.page.getByRole('region', { name: 'Labels' })
   await rules.getByRole('button', { name: 'Edit the label billing' }).click()
   const dialog = ada.page.getByRole('dialog')
-  await dialog.getByLabel('E-mail address or @group').fill(ed.email)
+  await dialog.getByLabel('Person or @group').fill(ed.email)
   await ada.page.keyboard.press('Enter')
   await expect(dialog.getByRole('button', { name: 'Remove Ed as owner' })).toBeVisible()
   await dialog.getByLabel('Approvals needed').selectOption('3')

@@ -5,6 +5,7 @@ import { hydrated, openChecks, openVerdict } from '../fixtures/pages/proposal.ts
 
 test('a review request with a due date is declined with a reason, and the author is told to ask someone else', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]
+  const sam = team.addMember('Sam Second', 'commenter')
   await team.restClient(ed.email).createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   const review = `/teams/${team.slug}/designs/1/proposals/1/review`
   await ed.page.goto(review)
@@ -25,6 +26,14 @@ test('a review request with a due date is declined with a reason, and the author
   await expect(reviewers).toContainText('due 31 January 2099')
   const form = await openVerdict(rita.page)
   await form.getByText('Hand over or decline').click()
+  const other = form.getByRole('combobox', { name: 'Another reviewer' })
+  await other.fill('sam')
+  await expect(form.getByRole('option', { name: 'Sam Second', selected: true })).toBeVisible()
+  await other.press('Enter')
+  await expect(other).toHaveValue(sam)
+  await expect(form.getByRole('button', { name: 'Hand over', exact: true })).toBeVisible()
+  await other.clear()
+  await other.blur()
   await rita.page.getByLabel(/^Reason \(visible/).fill('On leave.')
   await rita.page.getByRole('button', { name: 'Decline' }).click()
   await expect(form).toBeHidden()

@@ -50,7 +50,7 @@ test('a row saves itself, and undoes nothing of another admin', async ({ team })
   await test.step('a label with only an owner has no rules of its own, and a failed return to the team’s rules says so', async () => {
     const adding = await openDialog(page, 'Add an owner to a label')
     await adding.getByLabel('Label', { exact: true }).fill('billing')
-    await adding.getByLabel('E-mail address or @group').fill(email)
+    await adding.getByLabel('Person or @group').fill(email)
     await page.keyboard.press('Enter')
     await expect(row(page, 'billing').getByText('0 designs · needs Ada Admin', { exact: true })).toBeVisible()
     await (await openDialog(page, 'Edit the label billing')).getByRole('button', { name: 'Save rules' }).click()

@@ -2,7 +2,9 @@
 
 mod field;
 mod invitation;
+mod list;
 mod lookup;
+mod one;
 mod rows;
 
 use api::invitations::InvitePeople;
@@ -17,6 +19,7 @@ use model::team::NewLink;
 pub use self::field::{FIELD_HINT, PickerField};
 pub use self::invitation::InvitationControls;
 use self::lookup::Questions;
+pub use self::one::MemberField;
 pub use self::rows::{ChosenRows, chosen_row, person_row, remove_button, saved_role};
 use crate::backend;
 use crate::components::focus_id;

@@ -6,7 +6,7 @@ pub(crate) mod credentials;
 pub(crate) mod erasure;
 pub(crate) mod groups;
 pub(crate) mod hand_over;
-mod picker;
+pub(crate) mod picker;
 pub(crate) mod rules;
 pub(crate) mod samples;
 pub(crate) mod teams;

@@ -126,7 +126,7 @@ pub fn DateInput(
 
 /// The hint and error below an input, with the id that its `aria-describedby` refers to.
 #[component]
-fn FieldDescription(id: String, hint: String, problem: Signal<Option<String>>) -> impl IntoView {
+pub fn FieldDescription(id: String, hint: String, problem: Signal<Option<String>>) -> impl IntoView {
     view! {
         <div id=id aria-live="polite">
             {(!hint.is_empty()).then(|| view! { <p class="hint">{hint}</p> })}

@@ -1,11 +1,11 @@
 //! The field and its list. Enter takes the highlighted row, and never submits.
 
-use leptos::ev::{KeyboardEvent, MouseEvent};
+use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use model::picker::{Choice, FoundPeople};
 
 use super::Picker;
-use super::rows::face;
+use super::list::{option_list, step};
 use crate::editor;
 
 pub const FIELD_HINT: &str = "Names or e-mail addresses";
@@ -63,8 +63,7 @@ impl Options {
             ("Enter", None) if self.picker.has_words() => self.open(true),
             ("Enter", None) => {}
             ("ArrowDown", _) if count == 0 => self.open(false),
-            ("ArrowDown", _) => self.moved.set(Some(row.map_or(0, |row| (row + 1) % count))),
-            ("ArrowUp", _) if count > 0 => self.moved.set(Some((row.unwrap_or(0) + count - 1) % count)),
+            (key @ ("ArrowDown" | "ArrowUp"), _) if count > 0 => self.moved.set(Some(step(key, row, count))),
             ("Escape", _) if count > 0 => self.is_open.set(false),
             _ => return,
         }
@@ -120,32 +119,9 @@ pub fn PickerField(picker: Picker, #[prop(default = FIELD_HINT)] label: &'static
                 on:blur=on_blur
                 on:keydown=move |event| untrack(|| options.on_key(&event))
             />
-            <ul class="plain" id=format!("{id}-options") role="listbox" aria-label="People and groups" hidden=move || !is_listing()>
-                {move || options.shown.get().into_iter().enumerate().map(|(row, choice)| option(options, row, choice)).collect_view()}
-            </ul>
+            {option_list(id, options.shown, Signal::derive(move || options.highlighted()), Callback::new(move |choice| options.choose(choice)))}
             <p id=format!("{id}-problem") aria-live="polite">{problem}</p>
         </div>
-    }
-    .into_any()
-}
-
-fn option(options: Options, row: usize, choice: Choice) -> AnyView {
-    let (face, Choice { name, address, note, obstacle, .. }) = (face(choice.person()), choice.clone());
-    let address = (address != name).then_some(address);
-    view! {
-        <li
-            role="option"
-            id=format!("{}-{row}", options.picker.id)
-            aria-selected=move || (options.highlighted() == Some(row)).to_string()
-            aria-disabled=obstacle.map(|_| "true")
-            // The focus stays in the field.
-            on:mousedown=|event: MouseEvent| event.prevent_default()
-            on:click=move |_| options.choose(choice.clone())
-        >
-            {face}
-            <span class="cut">{name} " " <span class="muted">{address}</span></span>
-            <span class="muted">{note}</span>
-        </li>
     }
     .into_any()
 }

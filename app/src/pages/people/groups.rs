@@ -10,8 +10,8 @@ use model::sentence::join_with_others;
 
 use crate::backend;
 use crate::components::{
-    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, Prompt, Refetchable, SettingFold, SettingForm, SettingGroup,
-    SubmitButton, TextRow, field_errors, loaded_section,
+    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, MemberField, Prompt, Refetchable, SettingFold, SettingForm,
+    SettingGroup, SubmitButton, TextRow, field_errors, loaded_section,
 };
 use crate::pages::signing_in::auth::{clear_form, on_success};
 
@@ -89,6 +89,7 @@ fn members_form(team: &str, group: Memo<Group>, prompt: Prompt) -> AnyView {
     let (add, remove, form) = (prompt.row_call::<AddGroupMember>(), prompt.row_call::<RemoveGroupMember>(), NodeRef::<Form>::new());
     on_success(add.value().into(), move |()| clear_form(form));
     let (fields, team) = (hidden_fields(team, group.with_untracked(|group| group.id)), team.to_owned());
+    let slug = team.clone();
     let members = move || {
         let Group { id, name, members } = group.get();
         let chip = |Person { id: account, name: who, .. }: Person| {
@@ -106,13 +107,10 @@ fn members_form(team: &str, group: Memo<Group>, prompt: Prompt) -> AnyView {
         members.into_iter().map(chip).collect_view()
     };
     view! {
-        <CallForm to=add class="field" node_ref=form>
+        <CallForm to=add class="add-member" node_ref=form>
             {fields}
-            <label for="group-member">"Add a member"</label>
-            <div class="beside">
-                <input class="input" id="group-member" type="email" name="email" required placeholder="E-mail address"/>
-                <button class="button">"Add"</button>
-            </div>
+            <MemberField name="email" id="group-member" label="Add a member" team=slug/>
+            <button class="button">"Add"</button>
         </CallForm>
         <CallError of=add.value()/>
         <CallError of=remove.value()/>

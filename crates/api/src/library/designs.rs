@@ -240,7 +240,7 @@ operations! {
     SetDesignKind { team: String, number: i32, kind: Option<DesignKind> } -> (),
         rpc: "/rpc/designs/kind", continue_as: true;
 
-    /// Makes a person (by e-mail address) or a group (as `@security`) an owner of the section under a heading. Role: admin.
+    /// Makes a person (by name or e-mail address) or a group (as `@security`) an owner of the section under a heading. Role: admin.
     /// Conflicts: `too-many-owners`.
     AddOwner { team: String, number: i32, heading: String, who: String } -> (), rpc: "/rpc/designs/add_owner", continue_as: true;
 

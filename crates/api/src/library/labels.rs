@@ -28,7 +28,7 @@ operations! {
     /// Sets the merge policy of designs with this label; `None` restores the team's. Role: admin.
     SetLabelPolicy { team: String, label: String, policy: Option<Policy> } -> (), rpc: "/rpc/labels/policy";
 
-    /// Makes a person (by e-mail address) or a group (as `@security`) an owner of a label. Role: admin.
+    /// Makes a person (by name or e-mail address) or a group (as `@security`) an owner of a label. Role: admin.
     AddLabelOwner { team: String, label: String, who: String } -> (), rpc: "/rpc/labels/add_owner";
 
     /// Removes a label's owner. Role: admin.

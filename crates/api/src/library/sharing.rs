@@ -1,7 +1,7 @@
 //! Share: who takes part in a design, and asking somebody to take a look. `proposal` is a proposal's number, or `None` for the design.
 
 use model::ids::{InvitationId, ProposalId};
-use model::picker::FoundPeople;
+use model::picker::{Choice, FoundPeople};
 use model::sharing::Sharing;
 
 use crate::rest::Route::Post;
@@ -49,6 +49,16 @@ operations! {
         #[serde(default)]
         is_finished: bool,
     } -> FoundPeople, rpc: "/rpc/sharing/people", continue_as: true, limit: LongForm;
+
+    /// Lists whom the words in a field for one member may mean, the likeliest first. Role: commenter.
+    FindMembers {
+        team: String,
+        /// The numbers of the design and of the proposal that they are to review.
+        review: Option<(i32, i32)>,
+        typed: String,
+        #[serde(default)]
+        with_groups: bool,
+    } -> Vec<Choice>, rpc: "/rpc/sharing/members", continue_as: true;
 
     /// Takes an invited person off a design. Their invitation to the team stays. Role: editor.
     RemoveInvitee { team: String, number: i32, invitation: InvitationId } -> (), rpc: "/rpc/sharing/remove_invitee", continue_as: true;

@@ -28,7 +28,7 @@ operations! {
     /// Deletes a group. Role: admin. Conflicts: `owns-sections`.
     RemoveGroup { team: String, group: GroupId } -> (), rpc: "/rpc/groups/remove";
 
-    /// Adds a member, who must be able to review, by e-mail address. Role: admin. Conflicts: `group-full`.
+    /// Adds a member, who must be able to review, by name or e-mail address. Role: admin. Conflicts: `group-full`.
     AddGroupMember { team: String, group: GroupId, email: String } -> (), rpc: "/rpc/groups/put_in";
 
     /// Removes a member from a group. Role: admin.

@@ -27,7 +27,7 @@ operations! {
         leaves: bool,
     } -> (), rpc: "/rpc/hand_over/team";
 
-    /// Makes the member with this address a design's owner. Role: admin, or an editor who owns it.
+    /// Makes the member with this name or address a design's owner. Role: admin, or an editor who owns it.
     SetDesignOwner { team: String, number: i32, email: String } -> (), rpc: "/rpc/designs/set_owner", continue_as: true;
 
     /// Lists what somebody holds in all teams. Operator only.

@@ -90,7 +90,7 @@ operations! {
         conflicts: Some("`nothing-to-carry`; `needs-browser`; `not-open`; `archived`"),
     };
 
-    /// Declines a review request with a reason, or passes it to the person whose e-mail address is `instead`. Role: commenter.
+    /// Declines a review request with a reason, or passes it to the person whom `instead` names. Role: commenter.
     /// Conflicts: `not-awaited`.
     DeclineReview {
         proposal: ProposalId,

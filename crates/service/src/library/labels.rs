@@ -49,7 +49,7 @@ impl Handle<AddLabelOwner> for Service {
     async fn handle(&self, caller: &Caller, AddLabelOwner { team, label, who }: AddLabelOwner) -> Result<()> {
         let grant = self.authorize_admin(caller, &team).await?;
         let label = parse_label(&label)?;
-        let party = self.resolve_reviewer(grant.team, "who", &who).await?;
+        let party = self.resolve_reviewer(grant, "who", &who).await?;
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
         let duplicate = || AppError::invalid("who", format!("They already own #{label}."));
         db::labels::add_owner(&mut change.tx, grant.team, (OwnerId(fresh_id()), &label, party), duplicate).await?;

@@ -73,9 +73,8 @@ impl Handle<RemoveGroup> for Service {
 impl Handle<AddGroupMember> for Service {
     async fn handle(&self, caller: &Caller, AddGroupMember { team, group, email }: AddGroupMember) -> Result<()> {
         let grant = self.authorize_admin(caller, &team).await?;
-        let person = self.resolve_reviewer(grant.team, "email", &email).await?.person();
-        let account =
-            person.ok_or_else(|| Error::invalid("email", "Enter a person's e-mail address. A group cannot contain other groups."))?;
+        let person = self.resolve_reviewer(grant, "email", &email).await?.person();
+        let account = person.ok_or_else(|| Error::invalid("email", "Enter a person. A group cannot contain other groups."))?;
         let (mut change, before) = self.change_group(grant, group).await?;
         if before.members.len() >= Group::MAX_MEMBERS {
             let message = format!("@{} has reached the limit of 100 members. Remove someone, or create another group.", before.name);

@@ -7,12 +7,14 @@ use model::picker::{Addressee, Choice, FoundPeople};
 use model::role::Permission;
 use render::search::fold::fold;
 
-use self::directory::{Directory, Purpose};
+use self::directory::Directory;
+pub(crate) use self::directory::Purpose;
 use crate::access::Grant;
 use crate::input::addresses::{self, is_separator};
 use crate::{Error, Handle, Result, Service};
 
 mod directory;
+mod one;
 
 /// A team can have no more open invitations, and a request no more reviewers.
 const MAX_ENTRIES: usize = 100;
@@ -32,12 +34,7 @@ impl Handle<FindPeople> for Service {
                 let (grant, design) = self.authorize_design(caller, &team, number, Permission::Discuss).await?;
                 (grant, Purpose::Look(design))
             }
-            (Some(number), Some(proposal)) => {
-                let (grant, design) = self.authorize_design(caller, &team, number, Permission::Write).await?;
-                let proposal =
-                    db::proposals::find_by_number(&self.db, design, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-                (grant, Purpose::Review(design, proposal))
-            }
+            (Some(number), Some(proposal)) => self.authorize_for_review(caller, &team, (number, proposal), Permission::Write).await?,
         };
         let mut entries = addresses::entries(&typed.replace('\0', ""));
         entries.retain(|entry| !words_of(entry).is_empty());
@@ -83,6 +80,19 @@ impl Handle<FindPeople> for Service {
 }
 
 impl Service {
+    /// Takes the numbers of a design and of its proposal.
+    async fn authorize_for_review(
+        &self,
+        caller: &Caller,
+        team: &str,
+        (number, proposal): (i32, i32),
+        permission: Permission,
+    ) -> Result<(Grant, Purpose)> {
+        let (grant, design) = self.authorize_design(caller, team, number, permission).await?;
+        let proposal = db::proposals::find_by_number(&self.db, design, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        Ok((grant, Purpose::Review(design, proposal)))
+    }
+
     async fn load_directory(&self, grant: Grant, purpose: Purpose) -> Result<Directory> {
         let admins = match purpose.design() {
             Some(design) => db::participants::find_audience(&self.db, design).await?.admins.join(" or "),

@@ -5,15 +5,17 @@ use model::ids::TeamId;
 use model::request::Party;
 use model::role::Role;
 
+use crate::access::Grant;
+use crate::people::picker::Purpose;
 use crate::{Error, Result, Service};
 
 const MAX_REVIEWERS: usize = 100;
 
 impl Service {
-    /// As [`Service::resolve_reviewers`], for a single name.
-    pub(crate) async fn resolve_reviewer(&self, team: TeamId, field: &str, name: &str) -> Result<Party> {
-        let named = self.resolve_reviewers(team, field, &[name.to_owned()]).await?;
-        named.first().copied().ok_or_else(|| Error::invalid(field, "Enter an e-mail address or a @group."))
+    /// As [`Service::resolve_reviewers`], for what was typed into a page's field for one member or group.
+    pub(crate) async fn resolve_reviewer(&self, grant: Grant, field: &str, typed: &str) -> Result<Party> {
+        let (party, address) = self.identify_member(grant, Purpose::Any, field, typed).await?;
+        self.resolve_reviewers(grant.team, field, &[address]).await.map(|_| party)
     }
 
     /// Returns the distinct groups and members, who must be able to review. Errors refer to the form's `field`.

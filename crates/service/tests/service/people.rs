@@ -6,6 +6,7 @@ mod former_members;
 mod groups;
 mod hand_over;
 mod identifiers;
+mod one_member;
 mod passwords;
 mod pasted_addresses;
 mod picker;

@@ -218,6 +218,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::search::SearchTeams>(),
     Entry::of::<api::sharing::AskInvited>(),
     Entry::of::<api::sharing::AskToLook>(),
+    Entry::of::<api::sharing::FindMembers>(),
     Entry::of::<api::sharing::FindPeople>(),
     Entry::of::<api::sharing::GetSharing>(),
     Entry::of::<api::sharing::MarkLooked>(),

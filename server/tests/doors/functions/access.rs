@@ -72,6 +72,7 @@ fn sharing() -> Vec<Row> {
         function("sharing/get", Read, "shows writing", |ids| form(&[("team", &ids.slug), ("number", "1"), ("proposal", "1")])),
         function("sharing/ask", Discuss, "shows ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("who", "ada@example.org")])),
         function("sharing/people", Discuss, "shows ada@example.org", |ids| form(&[("team", &ids.slug), ("number", "1"), ("typed", "ada")])),
+        function("sharing/members", Discuss, "shows ada@example.org", |ids| form(&[("team", &ids.slug), ("typed", "ada")])),
         function("sharing/ask_invited", Discuss, "invalid email", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("email", "nobody@example.com")])
         }),

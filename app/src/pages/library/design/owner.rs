@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use model::design::DesignPage;
 use model::role::Permission;
 
-use crate::components::{Call, CallForm, Field, FormError, SubmitButton, field_errors};
+use crate::components::{Call, CallForm, FormError, MemberField, SubmitButton, field_errors};
 use crate::pages::signing_in::auth::on_success;
 
 #[component]
@@ -15,6 +15,7 @@ pub(super) fn OwnerPanel(team: String, design: DesignPage, changed: Callback<()>
     on_success(set.value().into(), move |()| changed.run(()));
     let problem = field_errors(move || set.value().get(), &["email"]);
     let form = (role.may(Permission::Write) && !archived).then(|| {
+        let slug = team.clone();
         view! {
             <details class="fold">
                 <summary>"Change the owner"</summary>
@@ -22,7 +23,7 @@ pub(super) fn OwnerPanel(team: String, design: DesignPage, changed: Callback<()>
                     <input type="hidden" name="team" value=team/>
                     <input type="hidden" name="number" value=number.to_string()/>
                     <FormError problem=problem("")/>
-                    <Field name="email" id="design-owner" kind="email" label="New owner’s e-mail" hint="The owner or an admin can do this." problem=problem("email")/>
+                    <MemberField name="email" id="design-owner" label="New owner" team=slug hint="The owner or an admin can do this." problem=problem("email")/>
                     <div class="line"><SubmitButton pending=set.pending() class="">"Make owner"</SubmitButton></div>
                 </CallForm>
             </details>

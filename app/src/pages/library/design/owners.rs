@@ -6,7 +6,7 @@ use model::design::DesignPage;
 use model::owner::Owner;
 use model::role::Permission;
 
-use crate::components::{Call, CallForm, FormError, Icon, SubmitButton, field_errors};
+use crate::components::{Call, CallForm, FormError, Icon, MemberField, SubmitButton, field_errors};
 
 #[component]
 pub(super) fn OwnersPanel(
@@ -61,6 +61,7 @@ fn RemoveOwnerButton(team: String, number: i32, owner: Owner, call: Call<RemoveO
 #[component]
 fn AddOwnerForm(team: String, number: i32, headings: Vec<String>, call: Call<AddOwner>) -> impl IntoView {
     let problem = field_errors(move || call.value().get(), &[]);
+    let slug = team.clone();
     view! {
         <details class="fold">
             <summary>"Add owner"</summary>
@@ -73,10 +74,7 @@ fn AddOwnerForm(team: String, number: i32, headings: Vec<String>, call: Call<Add
                     <input class="input" name="heading" list="headings" required autocomplete="off"/>
                 </label>
                 <datalist id="headings">{headings.into_iter().map(|heading| view! { <option value=heading></option> }).collect_view()}</datalist>
-                <label class="field">
-                    <span class="label">"E-mail address or @group"</span>
-                    <input class="input" name="who" required autocomplete="off"/>
-                </label>
+                <MemberField name="who" id="section-owner" label="Person or @group" team=slug with_groups=true/>
                 <div class="line"><SubmitButton pending=call.pending()>"Save"</SubmitButton></div>
             </CallForm>
         </details>

@@ -10,8 +10,8 @@ use model::policy::Policy;
 use super::group::{GroupData, count, hidden};
 use super::merging::policy_fields;
 use crate::components::{
-    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, Prompt, Refetchable, SettingGroup, SettingRow, SubmitButton,
-    field_errors,
+    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, MemberField, Prompt, Refetchable, SettingGroup, SettingRow,
+    SubmitButton, field_errors,
 };
 use crate::pages::signing_in::auth::{clear_form, on_success};
 
@@ -66,7 +66,7 @@ fn owner_form(data: Data, prompt: Prompt) -> AnyView {
             {data.team_field()}
             <FormError problem=problem("")/>
             <Field name="label" label="Label" maxlength=40 problem=problem("label")/>
-            <Field name="who" label="E-mail address or @group" hint problem=problem("who")/>
+            <MemberField name="who" id="label-owner" label="Person or @group" team=data.team.get_value() with_groups=true hint problem=problem("who")/>
             {prompt.buttons("Add owner", false, call.pending())}
         </CallForm>
     }
@@ -158,10 +158,10 @@ fn owners(data: Data, label: Memo<Label>) -> AnyView {
         <div><h3>"Owners"</h3> <p class="small muted">"They are asked to review every design with this label."</p></div>
         <ul class="chips" aria-label="Owners"><For each=move || label.get().owners key={|owner: &Owner| owner.id} children=chip/></ul>
         <CallError of=remove.value()/>
-        <CallForm to=add class="add-owner" node_ref=form>
+        <CallForm to=add class="add-member" node_ref=form>
             {data.team_field()}
             {hidden("label", label.get_untracked().name)}
-            <Field name="who" label="E-mail address or @group" problem/>
+            <MemberField name="who" id="label-owner" label="Person or @group" team=data.team.get_value() with_groups=true problem/>
             <SubmitButton pending=add.pending() class="">"Add owner"</SubmitButton>
         </CallForm>
     }

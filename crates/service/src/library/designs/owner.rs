@@ -11,6 +11,7 @@ use model::role::Permission;
 use crate::access::require_session;
 use crate::change::Change;
 use crate::library::history::Event;
+use crate::people::picker::Purpose;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -18,11 +19,14 @@ impl Handle<SetDesignOwner> for Service {
     async fn handle(&self, caller: &Caller, SetDesignOwner { team, number, email }: SetDesignOwner) -> Result<()> {
         require_session(caller)?;
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Write).await?;
+        let named = self.identify_member(grant, Purpose::Any, "email", &email).await;
         let (mut change, _) = self.change_design(grant, design).await?;
         let owner = db::designs::find(&mut *change.tx, design).await?.and_then(|design| design.owner.id);
         if owner != Some(caller.account) && !change.by.role.may(Permission::Administer) {
             return Err(Error::forbidden("Only this design’s owner or a team admin can give it another owner."));
         }
+        // Somebody who may not do this is told so first, whatever they typed.
+        let (_, email) = named?;
         set_owner(&mut change, grant.team, design, &email).await?;
         change.commit().await
     }

@@ -23,7 +23,7 @@ impl Handle<AddOwner> for Service {
         if heading.is_empty() || heading.len() > MAX_HEADING_BYTES || heading.contains('\0') {
             return Err(Error::invalid("heading", "Enter the heading as it appears in the text, without Markdown symbols."));
         }
-        let party = self.resolve_reviewer(grant.team, "who", &who).await?;
+        let party = self.resolve_reviewer(grant, "who", &who).await?;
         let (mut change, _) = self.change_design(grant, design).await?;
         let id = OwnerId(fresh_id());
         let duplicate = || AppError::invalid("who", format!("They already own “{heading}”."));

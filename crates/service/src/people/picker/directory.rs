@@ -18,7 +18,9 @@ const MAX_QUOTED_CHARS: usize = 60;
 
 /// What the chosen people will be asked to do.
 #[derive(Clone, Copy)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
+    /// Any member or group, as for an owner. The use case checks whether they fit.
+    Any,
     Join,
     Look(DesignId),
     Review(DesignId, ProposalId),
@@ -98,6 +100,7 @@ impl Directory {
 
     fn member(&self, FoundMember { id, name, email, is_viewer, has_access, wrote }: &FoundMember) -> Choice {
         let (note, obstacle) = match self.purpose {
+            Purpose::Any => ("", None),
             Purpose::Join => ("Already a member", Some("is already a member")),
             Purpose::Review(..) if *wrote => {
                 ("Approval will not count", Some("has written in this text, so their approval will not count"))
@@ -120,7 +123,8 @@ impl Directory {
             name: format!("@{name}"),
             address: format!("@{name}"),
             note: if members.len() == 1 { "1 person".into() } else { format!("{} people", members.len()) },
-            obstacle: members.is_empty().then(|| format!("@{name} has no members. An admin can add some under People.")),
+            obstacle: (members.is_empty() && !matches!(self.purpose, Purpose::Any))
+                .then(|| format!("@{name} has no members. An admin can add some under People.")),
         })
     }
 

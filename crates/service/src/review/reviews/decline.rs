@@ -5,20 +5,22 @@ use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::account::Caller;
-use model::ids::{AccountId, TeamId};
+use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
 use model::input::text_fields;
 use model::role::Permission;
 use sqlx::PgConnection;
 
+use crate::access::Grant;
 use crate::change::Change;
+use crate::people::picker::Purpose;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<DeclineReview> for Service {
     async fn handle(&self, caller: &Caller, DeclineReview { proposal, reason, instead: delegate_to }: DeclineReview) -> Result<()> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Judge).await?;
-        let delegate_to = self.resolve_delegate(grant.team, delegate_to.as_deref()).await?;
+        let delegate_to = self.resolve_delegate(grant, proposal, delegate_to.as_deref()).await?;
         let reason = if delegate_to.is_some() { text_fields::optional_reason(&reason)? } else { text_fields::reason(&reason)? };
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let awaited = db::review_requests::list_awaited(&mut *change.tx, proposal).await?.contains(&caller.account);
@@ -56,11 +58,12 @@ impl Handle<ExcuseReviewer> for Service {
 }
 
 impl Service {
-    /// Returns the member with this e-mail address, or `None` if the address is empty.
-    async fn resolve_delegate(&self, team: TeamId, name: Option<&str>) -> Result<Option<AccountId>> {
+    /// Returns the member with this name or e-mail address, who must be somebody that Send would accept.
+    async fn resolve_delegate(&self, grant: Grant, proposal: ProposalId, name: Option<&str>) -> Result<Option<AccountId>> {
         let Some(name) = name else { return Ok(None) };
-        let person = self.resolve_reviewer(team, "instead", name).await?.person();
-        person.map(Some).ok_or_else(|| {
+        let purpose = Purpose::Review(self.proposal_context(proposal).await?.design, proposal);
+        let (party, _) = self.identify_member(grant, purpose, "instead", name).await?;
+        party.person().map(Some).ok_or_else(|| {
             Error::invalid("instead", "Enter one person, not a group. Only the person who asked for your review can ask a group.")
         })
     }

@@ -4,7 +4,8 @@ use api::reviews::DeclineReview;
 use leptos::prelude::*;
 use model::ids::ProposalId;
 
-use crate::components::{Call, CallError, CallForm, SubmitButton};
+use crate::components::{Call, CallError, CallForm, MemberField, SubmitButton};
+use crate::pages::writing::proposal::context::ProposalPageContext;
 
 /// A collapsed form.
 #[component]
@@ -14,7 +15,11 @@ pub(super) fn DeclineForm(
     changed: Callback<()>,
 ) -> impl IntoView {
     let decline = Call::<DeclineReview>::new();
-    let delegating = RwSignal::new(false);
+    let ctx = expect_context::<ProposalPageContext>();
+    let team = ctx.team.get_value();
+    let review = ctx.page.with_untracked(|page| (page.design_number, page.number));
+    let typed = RwSignal::new(String::new());
+    let delegating = move || !typed.read().trim().is_empty();
     Effect::new(move |_| {
         if matches!(decline.value().get(), Some(Ok(()))) {
             changed.run(());
@@ -25,21 +30,13 @@ pub(super) fn DeclineForm(
             <summary>"Hand over or decline"</summary>
             <CallForm to=decline class="stack tight">
                 <input type="hidden" name="proposal" value=proposal.to_string()/>
-                <label class="field">
-                    <span class="label">"E-mail address of another reviewer " <span class="muted">"(optional)"</span></span>
-                    <input
-                        class="input"
-                        name="instead"
-                        autocomplete="off"
-                        on:input=move |event| delegating.set(!event_target_value(&event).is_empty())
-                    />
-                </label>
+                <MemberField name="instead" id="other-reviewer" label="Another reviewer" optional=true team review typed/>
                 <label class="field">
                     <span class="label">"Reason (visible to the team)"</span>
-                    <input class="input" name="reason" required=move || !delegating.get() maxlength="1000"/>
+                    <input class="input" name="reason" required=move || !delegating() maxlength="1000"/>
                 </label>
                 <CallError of=decline.value()/>
-                <div class="line"><SubmitButton pending=decline.pending() class="">{move || if delegating.get() { "Hand over" } else { "Decline" }}</SubmitButton></div>
+                <div class="line"><SubmitButton pending=decline.pending() class="">{move || if delegating() { "Hand over" } else { "Decline" }}</SubmitButton></div>
             </CallForm>
         </details>
     }
