@@ -85,7 +85,7 @@ fn names_successor(words: &str) -> bool {
 
 /// Finds such as "This RFC was approved, but later withdrawn".
 fn sentence(line: &str) -> Option<&str> {
-    line.split(". ").flat_map(|sentence| sentence.split(": ")).find(|sentence| {
+    render::split_sentences(line).flat_map(|sentence| line[sentence].split(": ")).find(|sentence| {
         let phrase = phrase(sentence);
         let mut words = phrase.split(' ').skip_while(|word| is_among(word, "note that warning important caution"));
         let is_about_itself = words.next() == Some("this");

@@ -14,7 +14,7 @@ use crate::utf16::Utf16Offsets;
 
 mod direction;
 mod rewrites;
-pub(crate) mod sentences;
+mod sentences;
 mod tiling;
 
 /// Where each passage of an old text is in a new text, and the reverse. Ranges are `(start, end)` in UTF-16 units.

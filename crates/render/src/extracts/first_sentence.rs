@@ -1,23 +1,17 @@
 //! Finds the first sentence of the section that a text calls its decision or its summary. Metadata, notes and a template's instructions are passed over.
 
 use pulldown_cmark::{Event, TagEnd};
-use unicode_segmentation::UnicodeSegmentation;
 
 use crate::parse::markdown::{Events, plain_text};
+use crate::split_sentences;
 
 mod boilerplate;
 
 /// A sentence that introduces a list is completed by this many items.
 const MAX_ITEMS: usize = 4;
 
-/// Each is checked against all the words before it.
-const MAX_FALSE_ENDS: usize = 20;
-
 /// Only so many of the tags around some words are looked at, so that deep nesting stays cheap.
 const MAX_DEPTH: usize = 8;
-
-/// Their full stops end no sentence.
-const ABBREVIATIONS: [&str; 12] = ["e.g.", "i.e.", "vs.", "cf.", "approx.", "incl.", "dr.", "mr.", "mrs.", "ms.", "fig.", "z.b."];
 
 /// Returns the sentence as plain text on one line. A decision wins over a summary, and a text without either section has no such sentence.
 pub fn first_sentence(markdown: &str) -> Option<String> {
@@ -120,14 +114,6 @@ fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Unicode's rules also end a sentence at an abbreviation, inside brackets and within a word such as `?Sized`.
 fn cut_sentence(line: &str) -> &str {
-    let mut ends = line.split_sentence_bound_indices().map(|(start, _)| start).skip(1).take(MAX_FALSE_ENDS);
-    let is_end = |end: &usize| {
-        let (before, after) = line.split_at(*end);
-        let word = before.trim_end().rsplit([' ', '(']).next().unwrap_or_default().to_lowercase();
-        let is_cut = !after.starts_with(char::is_lowercase) && (before.ends_with(' ') || !word.is_ascii());
-        is_cut && !ABBREVIATIONS.contains(&word.as_str()) && before.matches('(').count() <= before.matches(')').count()
-    };
-    line[..ends.find(is_end).unwrap_or(line.len())].trim_end()
+    split_sentences(line).next().map_or(line, |first| &line[first])
 }

@@ -6,8 +6,8 @@ use std::ops::Range;
 use super::cells;
 use super::html_tables::{HtmlCell, HtmlTable};
 use crate::parse::front_matter;
+use crate::split_sentences;
 
-mod sentences;
 mod stretches;
 
 /// Put before each text, so that its first block is set off like every other.
@@ -177,7 +177,9 @@ fn bodies(text: &str, stretch: Range<usize>, kind: Kind) -> Vec<Body> {
     });
     match kind {
         Kind::Sentence => {
-            sentences::split(text, after_marker(first.start..last.end)).into_iter().map(|range| (kind, range, Vec::new())).collect()
+            let Range { start, end } = after_marker(first.start..last.end);
+            let sentences = split_sentences(&text[start..end]).take(MAX_UNITS + 1);
+            sentences.map(|range| (kind, start + range.start..start + range.end, Vec::new())).collect()
         }
         Kind::Heading(_) | Kind::Item => vec![(kind, after_marker(first.start..last.end), Vec::new())],
         _ => by_line.take(MAX_UNITS + 1).map(|(kind, line)| (kind, line, Vec::new())).collect(),

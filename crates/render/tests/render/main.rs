@@ -32,6 +32,7 @@ mod outline;
 mod owners;
 mod samples;
 mod sections;
+mod sentences;
 mod structure;
 mod terms;
 mod text_map;

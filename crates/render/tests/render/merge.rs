@@ -82,6 +82,16 @@ fn two_changes_to_one_sentence_item_cell_or_line_conflict() {
 }
 
 #[test]
+fn a_full_stop_inside_a_sentence_does_not_part_its_ends() {
+    for middle in ["e.g. Redis", "z. B. Redis", "vs. Kafka", "approx. 5 GB", "(Redis. Or not)", "`a. B`", "\"Why? Speed\""] {
+        let text = |store: &str, seconds: u32, next: &str| format!("Use a {store}, {middle}, for {seconds} s. It is {next}.\n");
+        let (base, one) = (text("cache", 30, "fast"), text("queue", 30, "fast"));
+        conflicts(&base, &one, &text("cache", 60, "fast"), Edit, &[&format!("Use a queue, {middle}, for 30 s.")]);
+        merges(&base, &one, &text("cache", 30, "safe"), &text("queue", 30, "safe"));
+    }
+}
+
+#[test]
 fn two_changes_of_a_number_conflict() {
     conflicts("30. Wait.\n", "60. Wait.\n", "10. Wait.\n", Edit, &["60. Wait."]);
     let list = |start: u32| format!("Steps:\n\n{start}. Stop.\n    - At once.\n{}. Wait.\n\nDone.\n", start + 1);

@@ -18,6 +18,7 @@ const SENTENCE_CHARS: usize = 24;
 /// Bytes on each side that tell twins apart: about two sentences.
 const NEIGHBOUR_BYTES: usize = 160;
 
+/// Stored passages hold hashes of the characters between these signs, so they cannot follow `render::split_sentences`.
 const SENTENCE_ENDS: [char; 4] = ['.', '!', '?', '。'];
 
 /// A passage's site, and those of its twins: the other places of its quote, or of its sentence if the quote is short.

@@ -4,8 +4,8 @@ use std::ops::Range;
 use std::slice::from_ref;
 
 use crate::changes::diff::trimmed;
-use crate::changes::text_map::sentences;
 use crate::compare::tokens::{self, Key, Token};
+use crate::split_sentences;
 use crate::tree::{Block, BlockKind, InlineMark};
 use crate::utf16::Utf16Offsets;
 
@@ -106,18 +106,15 @@ fn collect<'t>(text: &str, tree: &'t [Block<'t>], blocks: &mut Vec<(&'t Block<'t
 /// Returns the bytes of a block's sentences. `span` is the block without the white space around it.
 pub fn split(text: &str, block: &Block<'_>, span: &Range<usize>) -> Vec<Range<usize>> {
     let source = &text[span.clone()];
-    let bounds = match block.kind {
-        BlockKind::Row(_) | BlockKind::Heading(_) => vec![0, source.len()],
-        BlockKind::Code(_) => [0].into_iter().chain(source.match_indices('\n').map(|(at, _)| at)).chain([source.len()]).collect(),
-        _ => sentences::bounds(source).into_iter().filter(|&at| !continues_sentence(source, at)).collect(),
+    let parts: Vec<Range<usize>> = match block.kind {
+        BlockKind::Row(_) | BlockKind::Heading(_) => std::iter::once(0..source.len()).collect(),
+        BlockKind::Code(_) => {
+            let ends = source.match_indices('\n').map(|(at, _)| at).chain([source.len()]);
+            ends.scan(0, |start, end| Some(std::mem::replace(start, end)..end)).collect()
+        }
+        _ => split_sentences(source).collect(),
     };
-    bounds.windows(2).map(|pair| trimmed(text, &(span.start + pair[0]..span.start + pair[1]))).filter(|part| !part.is_empty()).collect()
-}
-
-/// No sentence starts at a wrapped line of a quotation, or with the small letter after "e.g.".
-fn continues_sentence(source: &str, at: usize) -> bool {
-    let follows_stop = source[..at].trim_end().ends_with(['.', '!', '?']);
-    at > 0 && source[at..].starts_with(|first: char| first.is_lowercase() || (first == '>' && !follows_stop))
+    parts.into_iter().map(|part| trimmed(text, &(span.start + part.start..span.start + part.end))).filter(|part| !part.is_empty()).collect()
 }
 
 /// Returns a token's text and address, or `None` for white space and for what is hidden or struck out.

@@ -1,27 +1,39 @@
-//! Finds the sentences in Markdown source. Unicode's rules (UAX #29) would end one at every wrapped line.
+//! Finds the sentences in any stretch of Markdown source, which need not begin or end with a block.
 
 use std::collections::HashMap;
 use std::ops::Range;
 
 use crate::changes::diff::Hunk;
+use crate::split_sentences;
 
 /// Returns the offset of each sentence, and then the text's length. A list item, a heading and a table cell start one too.
 pub fn bounds(text: &str) -> Vec<usize> {
+    let mut bounds = Vec::new();
+    for block in block_bounds(text).windows(2) {
+        // An item's number stands alone, because it changes whenever an item is added above.
+        let start = block[1] - skip_number(&text[block[0]..block[1]]).len();
+        bounds.extend([block[0]].into_iter().chain(split_sentences(&text[start..block[1]]).map(|sentence| start + sentence.start)));
+    }
+    bounds.push(text.len());
+    bounds.dedup();
+    bounds
+}
+
+/// Returns the offset of each paragraph, item, heading and cell, and then the text's length.
+fn block_bounds(text: &str) -> Vec<usize> {
     let mut bounds = vec![0];
-    let (mut has_stop, mut has_ended, mut line_ends) = (false, false, 0);
+    let (mut follows_cell, mut line_ends) = (false, 0);
     for (at, sign) in text.char_indices() {
         if sign.is_whitespace() {
             line_ends += usize::from(sign == '\n');
-            has_ended |= has_stop || line_ends > 1;
             continue;
         }
-        if at > 0 && (has_ended || line_ends > 0 && starts_block(&text[at..])) {
+        if at > 0 && (follows_cell || line_ends > 1 || line_ends > 0 && starts_block(&text[at..])) {
             bounds.push(at);
         }
-        has_stop = matches!(sign, '.' | '!' | '?') || has_stop && matches!(sign, ')' | '"' | '\'' | '”' | '’' | '*' | '_');
-        (has_ended, line_ends) = (matches!(sign, '|' | '。' | '！' | '？'), 0);
+        (follows_cell, line_ends) = (sign == '|', 0);
     }
-    bounds.extend((!text.is_empty()).then_some(text.len()));
+    bounds.push(text.len());
     bounds
 }
 
@@ -49,9 +61,15 @@ fn occurrences(text: &str) -> HashMap<&str, Option<Range<usize>>> {
 }
 
 fn starts_block(line: &str) -> bool {
-    let after_number = line.trim_start_matches(|sign: char| sign.is_ascii_digit());
-    let is_numbered = after_number.len() < line.len() && (after_number.starts_with(". ") || after_number.starts_with(") "));
-    is_numbered || ["- ", "* ", "+ ", "#", "|", "```"].iter().any(|marker| line.starts_with(marker))
+    // A line of only `>` is the blank line of a quotation.
+    skip_number(line).len() < line.len() || ["- ", "* ", "+ ", "#", "|", "```", ">\n"].iter().any(|marker| line.starts_with(marker))
+}
+
+/// Returns a line without the number of its list item.
+fn skip_number(line: &str) -> &str {
+    let after_digits = line.trim_start_matches(|sign: char| sign.is_ascii_digit());
+    let words = after_digits.strip_prefix(['.', ')']).filter(|rest| after_digits.len() < line.len() && rest.starts_with(' '));
+    words.map_or(line, |words| words.trim_start_matches(' '))
 }
 
 #[cfg(test)]
@@ -60,8 +78,8 @@ mod tests {
 
     #[test]
     fn a_sentence_ends_at_its_stop_or_its_block_but_not_at_a_wrapped_line() {
-        let text = "It takes 1.5 s\nat most. **Why?** Load\n\nList\n- one\n- two";
+        let text = "It takes 1.5 s\nat most. **Why?** Load\n\nList\n- one, e.g. Two\n1. Three";
         let sentences: Vec<&str> = bounds(text).windows(2).map(|pair| &text[pair[0]..pair[1]]).collect();
-        assert_eq!(sentences, ["It takes 1.5 s\nat most. ", "**Why?** ", "Load\n\n", "List\n", "- one\n", "- two"]);
+        assert_eq!(sentences, ["It takes 1.5 s\nat most. ", "**Why?** ", "Load\n\n", "List\n", "- one, e.g. Two\n", "1. ", "Three"]);
     }
 }

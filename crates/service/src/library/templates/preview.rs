@@ -29,5 +29,5 @@ fn first_sentence(body: &str) -> String {
         None => block.as_str(),
     };
     let plain = truncate_quote(&render::strip_markup(words), MAX_CHARS);
-    plain.split_inclusive(". ").next().unwrap_or_default().trim_end().to_owned()
+    render::split_sentences(&plain).next().map_or_default(|first| plain[first].to_owned())
 }
