@@ -2,6 +2,7 @@
 //!
 //! Everything here panics outside a browser; call it from effects and event handlers only.
 
+mod conflicts;
 mod drafts;
 pub mod margin;
 
@@ -14,6 +15,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlElement;
 
+pub use self::conflicts::{conflict_words, reword_conflict};
 pub use self::drafts::{keep_field, keep_field_at, list_field_drafts, load_field_draft, load_field_drafts, replace_field};
 
 #[wasm_bindgen]

@@ -34,6 +34,7 @@ pub fn next_step(standing: &ReviewState) -> Option<String> {
         "ask_reviewer" => {
             " Nobody is asked for the missing approval. Use `reviewers` to see who can review, then `send` the proposal to them."
         }
+        "resolve_conflicts" => " Use `quorum conflicts`, or the tools `points` and `resolve_conflict`. Then `send` a new revision.",
         "meet_checks" => " `gate` lists them.",
         "merge" | "merge_later" | "review" | "send_answers" => " A person does that, at the URL above.",
         _ => "",

@@ -190,6 +190,14 @@ const quorum = {
   async rewordPassage(passage: string, typed: string): Promise<string> {
     return (await loadWriter()).rewordPassage(passage, typed, textCommands()?.origin);
   },
+  /** Returns the visible words of a conflict's passage. */
+  async conflictWords(source: string): Promise<string> {
+    return (await loadWriter()).conflictWords(source);
+  },
+  /** Returns the edit that gives that passage the typed words. */
+  async rewordConflict(source: string, typed: string): Promise<string> {
+    return (await loadWriter()).rewordConflict(source, typed);
+  },
   /** Reports that a request for the page has started (true) or finished (false). */
   awaits: setLoading,
   /** Renders an account's offline copies into an empty element. */

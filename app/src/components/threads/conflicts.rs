@@ -5,10 +5,13 @@ use leptos::prelude::*;
 use model::conflict::{Conflict, Resolution, describe_linked, split_at_difference, without_blank_edges};
 use model::ids::ThreadId;
 
+use self::new_text::{NewText, NewTextForm};
 use super::margin::MarginState;
 use crate::backend;
-use crate::components::{Badge, Call, CallError, Refetchable, Tone, focus_field};
+use crate::components::{Badge, Call, CallError, Refetchable, Tone};
 use crate::live::{PageHint, on_hint};
+
+mod new_text;
 
 /// Fetches the conflicts, and has their passages marked in the text like those of threads.
 #[component]
@@ -109,7 +112,9 @@ fn text_view(name: &'static str, text: &str, other: &str) -> AnyView {
 #[component]
 fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (resolve, draft) = (Call::<ResolveConflict>::new(), RwSignal::new(None::<String>));
+    let resolve = Call::<ResolveConflict>::new();
+    let new_text = NewText::new(margin.proposal, conflict, conflicts);
+    let is_busy = move || resolve.pending().get() || new_text.is_busy.get();
     // Refetches after an error too, which means that the card is out of date.
     Effect::watch(move || resolve.version().get(), move |_, _, _| conflicts.refetch(), false);
     let send = move |resolution: Resolution| {
@@ -122,20 +127,17 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
         }
     };
     let start_writing = move |event| {
-        if !margin.user.agrees_to_write(&event) {
-            return;
+        if margin.user.agrees_to_write(&event) {
+            new_text.open();
         }
-        let Conflict { mine, theirs, .. } = conflict.get_untracked();
-        draft.set(Some(without_blank_edges(&mine.filter(|mine| !mine.trim().is_empty()).unwrap_or(theirs)).to_owned()));
     };
     // A memo, so that the change of the page that removes the card does not also wake its buttons.
-    let cannot_edit =
-        Memo::new(move |_| resolve.pending().get() || !margin.user.may_write.get() || conflict.with(|conflict| conflict.mine.is_none()));
+    let cannot_edit = Memo::new(move |_| is_busy() || !margin.user.may_write.get() || conflict.with(|conflict| conflict.mine.is_none()));
     let is_text = conflict.with_untracked(|conflict| conflict.picture.is_none());
     let choices = move || {
         view! {
             <div class="line">
-                <button type="button" class="button compact" disabled=move || resolve.pending().get() on:click=move |_| send(Resolution::Mine)>
+                <button type="button" class="button compact" disabled=is_busy on:click=move |_| send(Resolution::Mine)>
                     "Keep mine"
                 </button>
                 <button type="button" class="button compact" disabled=cannot_edit on:click=take_theirs>"Take theirs"</button>
@@ -144,35 +146,11 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
         }
     };
     view! {
-        <Show when=move || draft.with(Option::is_some) fallback=choices>
-            <NewTextForm draft disabled=cannot_edit save=Callback::new(move |text| send(Resolution::New(text)))/>
+        <Show when=move || new_text.is_open() fallback=choices>
+            <NewTextForm new_text disabled=cannot_edit/>
         </Show>
+        <CallError of=new_text.outcome.read_only()/>
         <CallError of=resolve.value()/>
-    }
-    .into_any()
-}
-
-#[component]
-fn NewTextForm(draft: RwSignal<Option<String>>, disabled: Memo<bool>, save: Callback<String>) -> impl IntoView {
-    let field = NodeRef::<leptos::html::Textarea>::new();
-    field.on_load(move |_| focus_field(field));
-    view! {
-        <div class="thread-form">
-            <textarea
-                class="input"
-                rows="4"
-                aria-label="New text"
-                node_ref=field
-                prop:value=draft.get_untracked().unwrap_or_default()
-                on:input=move |event| draft.set(Some(event_target_value(&event)))
-            ></textarea>
-            <div class="line">
-                <button type="button" class="button soft compact" disabled=disabled on:click=move |_| save.run(draft.get_untracked().unwrap_or_default())>
-                    "Use this text"
-                </button>
-                <button type="button" class="button quiet compact" on:click=move |_| draft.set(None)>"Cancel"</button>
-            </div>
-        </div>
     }
     .into_any()
 }

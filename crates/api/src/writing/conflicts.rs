@@ -1,6 +1,6 @@
 //! Conflicts between a proposal and the accepted text.
 
-use model::conflict::{Conflict, Resolution};
+use model::conflict::{Conflict, ConflictSource, Resolution};
 use model::ids::{ConflictId, ProposalId};
 
 use self::answers::ConflictList;
@@ -21,6 +21,9 @@ operations! {
         summary: "List a proposal's unresolved conflicts with the accepted text.",
         answer: Answer::json::<Self, ConflictList>(200, "The conflicts. While there are any, the gate is unmet"),
     };
+
+    /// Returns a conflict's passage within the live text, for writing it anew. Conflicts: `passage-changed`.
+    GetConflictSource { proposal: ProposalId, conflict: ConflictId } -> ConflictSource, rpc: "/rpc/conflicts/source", continue_as: true;
 
     /// Resolves a conflict. If that changes the text, the caller becomes an author, and the passage must still be `mine` if that is given.
     /// Role: editor. Conflicts: `already-resolved`, `passage-changed`, `held`.

@@ -86,15 +86,44 @@ pub enum Resolution {
     Theirs,
     /// This text takes the passage's place.
     New(String),
+    /// The same for words that were typed into the passage.
+    Typed(TypedEdit),
+}
+
+/// The Markdown for typed words. It can reach beyond the passage, for example to keep a `*` in the next sentence from making italics.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TypedEdit {
+    /// The source right before the passage that is replaced too.
+    pub before: String,
+    /// The same after the passage.
+    pub after: String,
+    pub replacement: String,
+}
+
+/// The live text, cut at the edges of a conflict's passage.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ConflictSource {
+    pub before: String,
+    /// The proposal's version of the passage, or the accepted one if the proposal has nothing there.
+    pub source: String,
+    pub after: String,
 }
 
 impl Resolution {
+    /// Returns the text that a person wrote, unless they chose a side.
+    pub fn new_text(&self) -> Option<&str> {
+        match self {
+            Self::Mine | Self::Theirs => None,
+            Self::New(text) | Self::Typed(TypedEdit { replacement: text, .. }) => Some(text),
+        }
+    }
+
     /// Returns the value used in the database and REST.
     pub fn as_str(&self) -> &'static str {
         match self {
             Self::Mine => "mine",
             Self::Theirs => "theirs",
-            Self::New(_) => "new",
+            Self::New(_) | Self::Typed(_) => "new",
         }
     }
 
@@ -103,6 +132,7 @@ impl Resolution {
         let text = match self {
             Self::Mine => return mine.to_owned(),
             Self::Theirs => return theirs.to_owned(),
+            Self::Typed(edit) => return edit.replacement.replace("\r\n", "\n").replace('\r', "\n"),
             Self::New(text) => text.replace("\r\n", "\n").replace('\r', "\n"),
         };
         let passage = if mine.trim().is_empty() { theirs } else { mine };

@@ -11,6 +11,7 @@ use model::role::Permission;
 use model::token::Scope;
 use rooms::RoomError;
 
+pub(crate) use self::refusal::require_no_conflicts;
 use super::pictures::PictureChanges;
 use crate::change::Change;
 use crate::change::edit::{EditRows, EditWithRows};
@@ -18,7 +19,9 @@ use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
 mod locate;
+mod refusal;
 mod replace;
+mod source;
 
 #[async_trait]
 impl Handle<ListConflicts> for Service {
@@ -56,17 +59,17 @@ impl Handle<ChooseResolution> for Service {
 impl Handle<ResolveConflict> for Service {
     async fn handle(&self, caller: &Caller, ResolveConflict { proposal, conflict, resolution, mine }: ResolveConflict) -> Result<()> {
         let grant = self.authorize_author(caller, proposal, Scope::Agent).await?;
-        if matches!(&resolution, Resolution::New(text) if text.contains('\0')) {
+        if resolution.new_text().is_some_and(|text| text.contains('\0')) {
             return Err(Error::invalid("text", "This contains a null character (U+0000). Remove it."));
         }
         let mut rows = db::conflicts::list_open(&self.db, proposal).await?;
         let Some((version, group)) = rows.iter().find(|row| row.id == conflict).map(|row| (row.version, row.group)) else {
             // A program that works through a list comes to conflicts that its first choice has resolved too.
             let is_repeated = db::conflicts::is_resolved_in_group(&self.db, proposal, conflict, resolution.as_str()).await?;
-            let is_repeated = is_repeated.ok_or_else(|| Error::not_found("conflict"))? && !matches!(resolution, Resolution::New(_));
+            let is_repeated = is_repeated.ok_or_else(|| Error::not_found("conflict"))? && resolution.new_text().is_none();
             return if is_repeated { Ok(()) } else { Err(already_resolved()) };
         };
-        let group = group.filter(|_| !matches!(resolution, Resolution::New(_)));
+        let group = group.filter(|_| resolution.new_text().is_none());
         rows.retain(|row| row.id == conflict || (group.is_some() && row.group == group));
         let mut resolved = Resolved { conflict, linked: Vec::new(), resolution: resolution.as_str(), version };
         if resolution == Resolution::Mine {

@@ -32,9 +32,9 @@ impl Handle<ListFieldDrafts> for Service {
     }
 }
 
-/// The draft of a comment or a suggestion holds its passage, which only the design's readers get back.
+/// The draft of a comment, a suggestion or a conflict holds its passage, which only the design's readers get back.
 fn quoted_proposal(field: &str) -> Option<StoredSubject> {
-    let rest = ["thread ", "replacement ", "outgoing "].iter().find_map(|kind| field.strip_prefix(kind))?;
+    let rest = ["thread ", "replacement ", "outgoing ", "conflict "].iter().find_map(|kind| field.strip_prefix(kind))?;
     Some(StoredSubject::Id { id: rest.split(' ').next()?.parse().ok()? })
 }
 

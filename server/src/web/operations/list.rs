@@ -36,6 +36,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::archives::SetPrefix>(),
     Entry::of::<api::archives::UpdateFromFile>(),
     Entry::of::<api::conflicts::ChooseResolution>(),
+    Entry::of::<api::conflicts::GetConflictSource>(),
     Entry::of::<api::conflicts::ListConflicts>(),
     Entry::of::<api::conflicts::ResolveConflict>(),
     Entry::of::<api::credentials::ConfirmEmail>(),

@@ -281,6 +281,9 @@ fn changes(ids: &FixtureIds) -> Body {
 fn conflicts() -> Vec<Row> {
     vec![
         function("conflicts/list", Read, "done", proposal),
+        function("conflicts/source", Read, "conflict passage-changed", |ids| {
+            Body::Json(json!({ "proposal": ids.proposal, "conflict": ids.proposal }))
+        }),
         function("conflicts/resolve", Write, "invalid text", |ids| {
             Body::Json(json!({ "proposal": ids.proposal, "conflict": ids.proposal, "resolution": { "new": "\0" } }))
         }),

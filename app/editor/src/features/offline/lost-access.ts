@@ -58,9 +58,9 @@ function ifLost(subject: Subject, remove: () => void): Stored {
 function draftSubject({ team, field }: FieldDraft): Subject {
   // A template belongs to no design, so the server would call its id lost.
   if (field.startsWith("template ")) return { team, design: null };
-  // What is on its way to the server names its proposal first, and ends in an id that the server may not know.
+  // These name their proposal first, and end in an id that the server may not know or cannot look up.
   const [kind, proposal] = field.split(" ");
-  if (kind === "outgoing" && proposal) return { id: proposal };
+  if ((kind === "outgoing" || kind === "conflict") && proposal) return { id: proposal };
   const id = / ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/.exec(field)?.[1];
   return id === undefined ? { team, design: toNumber(/ (\d{1,9})$/.exec(field)?.[1]) } : { id };
 }

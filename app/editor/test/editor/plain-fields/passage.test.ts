@@ -43,6 +43,7 @@ test("what is typed into a cell stays in it", () => {
   assert.equal(accepted(`${HEAD}| «one» | two |`, "a | b"), `${HEAD}| a \\| b | two |`);
   assert.equal(accepted(`${HEAD}| «one» | two |`, "a\nb"), `${HEAD}| a<br>b | two |`);
   assert.equal(accepted(`${HEAD}| «one | two» |`, "three"), `${HEAD}| three |  |`);
+  assert.equal(accepted(`${HEAD}| «one | two» |`, "two\tthree"), `${HEAD}| two | three |`);
 });
 
 test("a selection across a marker leaves every pair whole", () => {

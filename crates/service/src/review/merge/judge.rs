@@ -8,10 +8,11 @@ use sqlx::PgConnection;
 use time::OffsetDateTime;
 
 use crate::review::gate_input::{GateInput, gate_input_as_revised};
+use crate::writing::conflicts::require_no_conflicts;
 use crate::writing::state::require_not_over;
 use crate::{Error, Result};
 
-/// Returns the newest revision, or fails unless that is the given revision, in review and based on the newest version.
+/// Returns the newest revision, or fails unless that is the given revision, in review and based on the newest version without a conflict.
 pub(super) async fn require_newest_in_review(tx: &mut PgConnection, context: &ProposalContext, revision: i32) -> Result<RevisionRow> {
     require_not_over(db::designs::find_state(&mut *tx, context.design).await?)?;
     let newest = db::revisions::find_latest(&mut *tx, context.proposal).await?;
@@ -20,6 +21,7 @@ pub(super) async fn require_newest_in_review(tx: &mut PgConnection, context: &Pr
     if context.base != context.version {
         return Err(base_moved(context.version));
     }
+    require_no_conflicts(tx, context.proposal).await?;
     Ok(newest)
 }
 

@@ -1,7 +1,7 @@
 //! Replaces the proposal's side of conflicts.
 
-use model::anchor::IndexedText;
-use model::conflict::Resolution;
+use model::anchor::{IndexedText, utf16_len};
+use model::conflict::{Resolution, TypedEdit};
 use model::ids::ProposalId;
 use rooms::{AnchorRange, CommittedText, RangeReplacement, TextChange};
 
@@ -26,26 +26,36 @@ impl Service {
         located: &[LocatedConflict],
         resolution: &Resolution,
     ) -> Result<EditWithRows> {
-        let stretches = find_stretches(located, resolution).ok_or_else(passage_changed)?;
-        let ranges = self.rooms.anchor(proposal, live.seq, stretches.iter().map(|stretch| stretch.range).collect()).await?;
         let text = IndexedText::new(&live.text);
+        let stretches = find_stretches(&text, located, resolution).ok_or_else(passage_changed)?;
+        let ranges = self.rooms.anchor(proposal, live.seq, stretches.iter().map(|stretch| stretch.range).collect()).await?;
         let replacements = stretches.iter().zip(ranges).map(|(stretch, range)| stretch.replacement(&text, range));
         Ok(EditWithRows::new(TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?)))
     }
 }
 
 /// Returns `None` if a passage can no longer be found.
-fn find_stretches(located: &[LocatedConflict], resolution: &Resolution) -> Option<Vec<Stretch>> {
+fn find_stretches(text: &IndexedText<'_>, located: &[LocatedConflict], resolution: &Resolution) -> Option<Vec<Stretch>> {
     let mut stretches: Vec<Stretch> = Vec::new();
     for LocatedConflict { conflict, place } in located {
-        let (place, text) = (place.as_ref()?, resolution.replacement(conflict.mine.as_deref()?, &conflict.theirs));
-        let mut stretch = Stretch { range: place.anchored, edits: vec![(place.words(), text)] };
+        let place = place.as_ref()?;
+        let replacement = resolution.replacement(conflict.mine.as_deref()?, &conflict.theirs);
+        let words = replaced_range(text, place.words(), resolution)?;
+        let range = (place.anchored.0.min(words.0), place.anchored.1.max(words.1));
+        let mut stretch = Stretch { range, edits: vec![(words, replacement)] };
         while let Some(Stretch { range: (from, to), edits }) = stretches.pop_if(|last| last.range.1 >= stretch.range.0) {
             stretch = Stretch { range: (from.min(stretch.range.0), to.max(stretch.range.1)), edits: [edits, stretch.edits].concat() };
         }
         stretches.push(stretch);
     }
     Some(stretches)
+}
+
+/// Returns a passage with the source beside it that is replaced too, or `None` if that source has changed.
+fn replaced_range(text: &IndexedText<'_>, (from, to): (u32, u32), resolution: &Resolution) -> Option<(u32, u32)> {
+    let Resolution::Typed(TypedEdit { before, after, .. }) = resolution else { return Some((from, to)) };
+    let (start, end) = (from.checked_sub(utf16_len(before))?, to.checked_add(utf16_len(after))?);
+    (text.slice(start, from)? == before && text.slice(to, end)? == after).then_some((start, end))
 }
 
 impl Stretch {

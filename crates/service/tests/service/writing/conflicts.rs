@@ -25,6 +25,7 @@ mod linked;
 mod offline;
 mod parallel;
 mod pictures;
+mod typed;
 
 const TEXT: &str = "# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Storage\n\nOne table holds the entries.\n";
 
@@ -143,6 +144,25 @@ async fn neither_an_approval_nor_an_override_merges_an_open_conflict(db: PgPool)
     assert_eq!(world.unmet_requirements(proposal).await, [ConflictsResolved]);
     assert_eq!(conflict_code(world.service.call(&world.di, MergeProposal::new(proposal, revision)).await), "gate-not-met");
     assert_eq!(conflict_code(world.service.call(&world.di, MergeRevisionOnly::new(proposal, revision)).await), "gate-not-met");
+}
+
+#[testkit::test]
+async fn a_refused_merge_names_the_conflict_also_if_the_version_changed_the_text(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, TEXT).await;
+    let proposal = propose(&world, &world.ada, 1, &TEXT.replace("30", "60").replace("Wait 5 minutes.\n\n", "")).await;
+    let revision = approve(&world, proposal).await;
+    merge_text(&world, &TEXT.replace("30", "10").replace('5', "7").replace("One table", "A log")).await;
+    let open = conflicts(&world, proposal).await;
+    let whole = world.service.call(&world.di, MergeProposal::new(proposal, revision)).await;
+    for refused in [whole, world.service.call(&world.di, MergeRevisionOnly::new(proposal, revision)).await] {
+        let message = refused.as_ref().unwrap_err().to_string();
+        for (words, conflict) in ["The timeout is 60 seconds.", "Wait 7 minutes."].into_iter().zip(&open) {
+            assert!(message.contains(&format!("“{words}” (conflict {})", conflict.id)), "{message}");
+        }
+        assert!(message.contains("2 passages conflict") && message.contains(&format!("/proposals/{proposal}/conflicts/")), "{message}");
+        assert_eq!(conflict_code(refused), "gate-not-met");
+    }
 }
 
 #[testkit::test]

@@ -38,9 +38,15 @@ async fn a_draft_beyond_six_megabytes_in_total_is_refused_and_the_others_stay(db
 async fn a_draft_that_quotes_a_design_is_listed_only_for_its_readers(db: PgPool) {
     let world = World::new(db).await;
     let ((number, proposal), (_, other)) = (world.create_design().await, world.create_design().await);
-    let fields = ["import".into(), format!("outgoing {proposal} 1"), format!("replacement {other}"), format!("thread {proposal}")];
+    let fields = [
+        format!("conflict {proposal} 1"),
+        "import".into(),
+        format!("outgoing {proposal} 1"),
+        format!("replacement {other}"),
+        format!("thread {proposal}"),
+    ];
     world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number, restricted: true }).await.unwrap();
-    for (who, wanted) in [(&world.ada, fields.iter().collect()), (&world.bo, vec![&fields[0], &fields[2]])] {
+    for (who, wanted) in [(&world.ada, fields.iter().collect()), (&world.bo, vec![&fields[1], &fields[3]])] {
         for field in fields.clone() {
             world.service.call(who, SaveFieldDraft { team: SLUG.into(), field, text: "Words".into() }).await.unwrap();
         }

@@ -10,8 +10,20 @@ interface Word {
   to: number;
 }
 
-/** Returns the differences in the order of the text. Each covers whole words. */
+/** Returns the differences in the order of the text. Each covers whole words, and stays in its cell if both texts have the same cells. */
 export function differences(before: string, after: string): Difference[] {
+  const borders = (text: string): string => text.replace(/[^\t\n]/g, "");
+  if (!before.includes("\t") || borders(before) !== borders(after)) return differentWords(before, after);
+  const typed = after.split(/[\t\n]/);
+  let end = -1;
+  return before.split(/[\t\n]/).flatMap((cell, index) => {
+    const start = end + 1;
+    end = start + cell.length;
+    return differentWords(cell, typed[index]!).map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
+  });
+}
+
+function differentWords(before: string, after: string): Difference[] {
   const common = commonWords(wordsOf(before), wordsOf(after));
   const ends = { from: before.length, to: before.length, text: "" };
   let [from, start] = [0, 0];

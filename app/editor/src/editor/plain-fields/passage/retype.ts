@@ -31,6 +31,8 @@ export interface Retyped {
   after: number;
   original: string;
   replacement: string;
+  /** The part of the replacement that stands for the passage itself. */
+  within: string;
 }
 
 /** The filters that an edit passes in the editor, in the same order. */
@@ -60,7 +62,8 @@ export function retype(excerpt: Excerpt, typed: string): Retyped {
     [from, to] = [Math.min(from, first), Math.max(to, last)];
   });
   const replacement = state.sliceDoc(changes.mapPos(from, -1), changes.mapPos(to, 1));
-  return { before: range.from - from, after: to - range.to, original: start.sliceDoc(from, to), replacement };
+  const within = state.sliceDoc(changes.mapPos(range.from, -1), changes.mapPos(range.to, 1));
+  return { before: range.from - from, after: to - range.to, original: start.sliceDoc(from, to), replacement, within };
 }
 
 function textOf(shown: readonly Shown[]): string {
