@@ -50,7 +50,7 @@ use self::context::ProposalPageContext;
 use self::data::ProposalData;
 use self::details::DesignDetails;
 use self::dialogs::Dialogs;
-use self::notices::Notices;
+use self::notices::{NewerRevisionNotice, Notices};
 use self::options::copy_options;
 use self::part::{LazyPart, PagePart};
 use self::view::view_chunks;
@@ -88,6 +88,7 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
     let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
     view! {
         <main class="page proposal" data-id=ctx.margin.proposal.to_string() data-chunks=view_chunks(ctx.view.get_untracked()).join(" ")>
+            <NewerRevisionNotice/>
             <ReviewBar/>
             <div class="review-page" class:whole-width=move || !has_text.get()>
                 <div class="beside"><LazyPart part=PagePart::Side/></div>

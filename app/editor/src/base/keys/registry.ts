@@ -39,6 +39,7 @@ export const SHORTCUTS = {
   reply: { in: "In a design", description: "Answer Not yet, or reply", keys: ["r"] },
   viewed: { in: "In a design", description: "Tick the section as viewed", keys: ["v"] },
   changes: { in: "In a design", description: "Show or hide the changes", keys: ["t"] },
+  newest: { in: "In a design", description: "Go to the newer revision", keys: ["u"] },
   finish: { in: "In a design", description: "Finish the review, send or merge", keys: ["f"] },
   send: { in: "In a design", description: "Send your comment or review", keys: ["Mod-Enter"] },
 

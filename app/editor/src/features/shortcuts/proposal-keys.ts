@@ -5,7 +5,7 @@ import { ownsKeys } from "../../base/keys/single-keys.ts";
 import { stepInText, textCommands } from "../../base/keys/text-commands.ts";
 
 /** The keys of the registry that click the element which names them in `data-key`. */
-export const BUTTON_KEYS = "ertvf";
+export const BUTTON_KEYS = "ertvfu";
 
 const queue = new PressQueue({ act, isTyping: () => ownsKeys(document.activeElement), opensField: (key) => "csrf".includes(key) });
 

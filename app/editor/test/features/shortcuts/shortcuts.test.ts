@@ -35,7 +35,7 @@ test("the shortcuts for everywhere clash with no page's single keys", () => {
 });
 
 test("the keys that click a proposal's buttons are all listed", () => {
-  assert.equal((["settle", "reply", "changes", "viewed", "finish"] as const).map((name) => SHORTCUTS[name].keys[0]).join(""), BUTTON_KEYS);
+  assert.equal((["settle", "reply", "changes", "viewed", "finish", "newest"] as const).map((name) => SHORTCUTS[name].keys[0]).join(""), BUTTON_KEYS);
 });
 
 test("every listed writing shortcut is bound", () => {

@@ -12,6 +12,7 @@ use super::conflict_notice::ConflictNotice;
 use super::context::ProposalPageContext;
 use super::moved_edits::MovedEdits;
 use crate::components::{Notice, Tone};
+use crate::editor;
 use crate::pages::links;
 
 const ARCHIVED: &str = "The design is archived and read-only.";
@@ -22,7 +23,6 @@ pub(super) fn Notices() -> impl IntoView {
     let why = Memo::new(move |_| ctx.page.with(|page| if page.left_out.is_some() { String::new() } else { spell_out(&page.why) }));
     view! {
         <div class="notices">
-            <NewerRevisionNotice/>
             <BylineView/>
             <LookRequest/>
             <StateNotices/>
@@ -60,18 +60,27 @@ fn LookRequest() -> impl IntoView {
 }
 
 /// Announces that there is a newer revision than the one shown. It floats, so that it is seen from anywhere in the text.
+/// It comes first in the page and has a key, so that a keyboard reaches it although it takes no focus.
 #[component]
-fn NewerRevisionNotice() -> impl IntoView {
+pub(super) fn NewerRevisionNotice() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let newer = Memo::new(move |_| {
         let (shown, newest) = (ctx.view.get().reading()?.revision()?, ctx.newest_revision());
         (newest > shown).then(|| (shown, newest, ctx.url(&ctx.page.with(Reading::for_review).path())))
     });
+    let go_on_in_list = move |_| {
+        ctx.arrange_rail(true);
+        editor::focus_in_place("threads");
+    };
     let notice = move |(shown, newest, link): (i32, i32, String)| {
+        let label = format!("Go to revision {newest}");
         view! {
             <Notice tone=Tone::Accent>
                 "You are looking at revision " {shown} ". "
-                <a href=link data-noscroll="" on:click=move |_| ctx.arrange_rail(true)>"Go to revision " {newest}</a>
+                <a href=link data-noscroll="" data-key="u" aria-keyshortcuts="U" data-command=label on:click=go_on_in_list>
+                    "Go to revision " {newest}
+                </a>
+                " " <kbd><span class="aside">"with the key "</span>"U"</kbd>
             </Notice>
         }
     };
