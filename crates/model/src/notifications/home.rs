@@ -109,6 +109,8 @@ pub struct HomeRow {
     /// An in-app link.
     pub link: String,
     pub action: Option<RowAction>,
+    /// The nudge, if the row offers something else too.
+    pub second_action: Option<RowAction>,
     /// Whether it has a request or news for the user, which they can mark as done.
     /// A follow-up is ticked off on the design instead.
     pub turn: bool,

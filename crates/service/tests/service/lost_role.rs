@@ -130,7 +130,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
         proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false, as_point: false };
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
-    nudge: Nudge { proposal: scene.proposal };
+    nudge: Nudge { proposal: scene.proposal }, after scene.own_approval();
     excuse_reviewer: ExcuseReviewer { proposal: scene.proposal, account: scene.world.bo.account };
     withdraw_review: WithdrawReview { review: scene.id("reviews").await }, after scene.own_approval();
     dismiss_review: DismissReview { review: scene.id("reviews").await, reason: "On leave.".into() }, after scene.approval();

@@ -15,7 +15,7 @@ use crate::pages::frame::MergeWanted;
 #[component]
 pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoView {
     let (proposal, by, section) = row.with_untracked(|row| (row.proposal, row.by.clone(), row.section));
-    let action = Memo::new(move |_| row.with(|row| row.action));
+    let offered = Memo::new(move |_| row.with(|row| [row.second_action, row.action]));
     let turn = Memo::new(move |_| row.with(|row| row.turn));
     let href = Signal::derive(move || row.with(|row| row.link.clone()));
     let name = Signal::derive(move || row.with(|row| spell_out(&format!("{} {} {}", row.title, row.place, row.sentence))));
@@ -32,7 +32,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     let status = (move || view! { <StageBadge stage=row.with(|row| row.stage)/> }).into_any();
     let actions = view! {
         {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
-        {move || action.get().map(|action| action_button(action, proposal, row))}
+        {move || offered.get().into_iter().flatten().map(|action| action_button(action, proposal, row)).collect_view()}
     }
     .into_any();
     let (mark, when) = (author_mark(Some(by)), (move || row.with(when)).into_any());

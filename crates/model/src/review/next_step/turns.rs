@@ -72,6 +72,16 @@ impl StepFacts {
         turns
     }
 
+    /// Returns the most pressing turn that the viewer can remind others of. That is never a step which the viewer shares, and somebody
+    /// whose own review is awaited reminds nobody.
+    pub fn turn_to_nudge(&self) -> Option<Turn> {
+        if self.reviewers().iter().any(|reviewer| reviewer.id == Some(self.viewer.account)) {
+            return None;
+        }
+        let is_for_others = |turn: &Turn| !turn.is_for(self.viewer) && turn.people.iter().any(|person| person.id.is_some());
+        self.turns().into_iter().find(|turn| turn.step != Step::MergeLater && is_for_others(turn))
+    }
+
     /// Returns what all authors have to do before any answer counts.
     fn step_for_the_text(&self) -> Option<Step> {
         match self.obstacle {

@@ -7,7 +7,7 @@ use db::inbox::DoneFilter;
 use model::account::Caller;
 use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason};
-use model::next_step::{Step, StepFacts, Turn};
+use model::next_step::Step;
 use model::proposal::ProposalState;
 use model::role::Permission;
 use time::Duration;
@@ -18,30 +18,23 @@ use crate::{Error, Handle, Result, Service};
 /// For each proposal, whoever nudges, so that a whole team cannot pile on.
 pub(super) const NUDGE_PAUSE: Duration = Duration::DAY;
 
-/// Returns the most pressing turn of somebody other than the viewer.
-pub(super) fn turn_to_nudge(facts: &StepFacts) -> Option<Turn> {
-    let is_for_others = |turn: &Turn| turn.people.iter().any(|person| person.id.is_some_and(|id| id != facts.viewer.account));
-    facts.turns().into_iter().find(|turn| turn.step != Step::MergeLater && is_for_others(turn))
-}
-
 #[async_trait]
 impl Handle<Nudge> for Service {
     async fn handle(&self, caller: &Caller, Nudge { proposal }: Nudge) -> Result<()> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Discuss).await?;
         // Before the locks, because it may ask the room.
         let progress = self.progress(&[proposal], caller.account).await?.remove(&proposal);
-        let turn = progress.and_then(|progress| turn_to_nudge(&progress.facts?));
+        let turn = progress.and_then(|progress| progress.facts?.turn_to_nudge());
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = db::revisions::find_latest(&mut *change.tx, proposal).await?.filter(|_| context.state == ProposalState::InReview);
         let newest = newest.ok_or_else(|| Error::conflict("not-in-review", "This text has not been sent for review."))?;
         let mut people: Vec<AccountId> = turn.iter().flat_map(|turn| &turn.people).filter_map(|person| person.id).collect();
         // A turn names only the first few of those who are awaited.
         let is_review = turn.is_some_and(|turn| turn.step == Step::Review);
-        let mut awaited = if is_review { db::review_requests::list_awaited(&mut *change.tx, proposal).await? } else { Vec::new() };
-        awaited.retain(|account| *account != caller.account);
-        people.retain(|account| *account != caller.account && !awaited.contains(account));
+        let awaited = if is_review { db::review_requests::list_awaited(&mut *change.tx, proposal).await? } else { Vec::new() };
+        people.retain(|account| !awaited.contains(account));
         if people.is_empty() && awaited.is_empty() {
-            return Err(Error::conflict("nobody-to-nudge", "This text is not waiting for anyone else."));
+            return Err(Error::conflict("nobody-to-nudge", "This text is waiting for you, or for nobody who can be reminded."));
         }
         if !db::home::mark_nudged(&mut change.tx, proposal, change.at - NUDGE_PAUSE, change.at).await? {
             return Err(Error::conflict("nudged-today", "Somebody has already sent a nudge within the last day. Try again tomorrow."));

@@ -14,7 +14,7 @@ use model::status::Status;
 use time::{Date, Duration, OffsetDateTime};
 
 use super::ENDED_FOR;
-use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
+use super::nudge::NUDGE_PAUSE;
 use crate::notifications::inbox::entry_link;
 use crate::notifications::links::proposal_address;
 use crate::notifications::news;
@@ -37,6 +37,7 @@ impl Listed<'_> {
     /// `turn` is the viewer's entry with a request or with news.
     pub fn describe(&self, turn: Option<InboxRow>) -> HomeRow {
         let mut row = self.plain_row();
+        let nudge = self.nudge().filter(|_| row.section == Section::Stuck);
         if row.section != Section::Ready && self.needs_viewer(turn.as_ref()) {
             let action = (self.own_step() == Some(Step::Merge)).then_some(RowAction::Merge);
             row = HomeRow { section: Section::NeedsYou, action, deadline: None, ..row };
@@ -47,7 +48,14 @@ impl Listed<'_> {
             row.sentence = "Your draft".into();
         }
         self.add_follow_up(&mut row);
-        row
+        // An author keeps it when a step of their own moves the row to Needs you.
+        HomeRow { action: row.action.or(nudge), second_action: row.action.and(nudge), ..row }
+    }
+
+    fn nudge(&self) -> Option<RowAction> {
+        let may_nudge = self.team.role.may(Permission::Discuss) && self.facts.as_ref()?.turn_to_nudge().is_some();
+        let is_paused = self.row.nudged_at.is_some_and(|at| self.now - at < NUDGE_PAUSE);
+        may_nudge.then_some(if is_paused { RowAction::Nudged } else { RowAction::Nudge })
     }
 
     /// Waiting for the time for comments is nothing that anybody can do.
@@ -89,13 +97,7 @@ impl Listed<'_> {
             }
             _ => None,
         };
-        let action = match section {
-            Section::Ready if team.role.may(Permission::Write) => Some(RowAction::Merge),
-            Section::Stuck if team.role.may(Permission::Discuss) && self.facts.as_ref().and_then(turn_to_nudge).is_some() => {
-                Some(if row.nudged_at.is_some_and(|at| self.now - at < NUDGE_PAUSE) { RowAction::Nudged } else { RowAction::Nudge })
-            }
-            _ => None,
-        };
+        let action = (section == Section::Ready && team.role.may(Permission::Write)).then_some(RowAction::Merge);
         let news = self.news_of_design();
         HomeRow {
             proposal: ProposalId(row.id),
@@ -110,6 +112,7 @@ impl Listed<'_> {
             deadline,
             link: if *status == Status::Accepted { self.design_link() } else { self.proposal_link() },
             action,
+            second_action: None,
             turn: false,
         }
     }

@@ -152,6 +152,30 @@ async fn an_overdue_review_is_stuck_with_the_group_that_was_asked(db: PgPool) {
 }
 
 #[testkit::test]
+async fn an_overdue_review_offers_the_nudge_to_an_author_with_a_step_and_not_to_its_reviewer(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    let send = SendForReview { due: Some(Clock::system().now().date()), ..send_to(proposal, &world.bo) };
+    world.service.call(&world.ada, send).await.unwrap();
+    world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
+    world.service.call(&world.bo, SetTurnDone { proposal, done: true }).await.unwrap();
+    let then = later(&world, 2);
+    let offers = async |who| {
+        let row = only_row(&then, who).await;
+        (row.section, row.action, row.second_action)
+    };
+    assert_eq!(offers(&world.ada).await, (NeedsYou, Some(RowAction::Nudge), None));
+    assert_eq!(offers(&world.bo).await, (Stuck, None, None));
+    assert_eq!(conflict_code(then.service.call(&world.bo, Nudge { proposal }).await), "nobody-to-nudge");
+
+    world.review(&world.di, proposal, 1, Verdict::Approve).await.unwrap();
+    assert_eq!(offers(&world.ada).await, (NeedsYou, Some(RowAction::Merge), Some(RowAction::Nudge)));
+    then.service.call(&world.ada, Nudge { proposal }).await.unwrap();
+    let told = only_row(&then, &world.bo).await.sentence;
+    assert!(told.starts_with("Ada nudged you to review revision 1"), "{told}");
+}
+
+#[testkit::test]
 async fn after_a_request_for_changes_a_nudge_goes_to_the_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
