@@ -176,14 +176,6 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusAndReveal)]
     pub fn focus_and_reveal(element: Option<web_sys::Element>);
 
-    /// Scrolls to an element, and keeps it there while pictures load.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"])]
-    pub fn reveal(element: &web_sys::Element);
-
-    /// Tells a screen reader what the change that starts with this mark adds and removes.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = announceChange)]
-    pub fn announce_change(mark: &web_sys::Element);
-
     /// Pastes into the event's field with semicolons for line breaks, and returns the field's text.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = pasteList)]
     pub fn paste_list(event: &web_sys::Event) -> String;
@@ -196,9 +188,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn recall(key: &str) -> String;
 
-    /// Scrolls to the first part of a comparison's change that has not been on the screen.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = readOn)]
-    pub fn read_on(number: u32);
+    /// Shows and speaks as many of these changes of a comparison as fit, which makes them seen. Call it only for the user's own gesture.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = showChanges)]
+    pub fn show_changes(numbers: &[u32]);
 
     /// Keeps the reading position when the content of a rendered text is replaced next.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = holdThroughRedraw)]

@@ -44,6 +44,8 @@ test('the second round, still and moving', async ({ sample: { page } }) => {
     await expect(page.locator('.thread .point-line')).toHaveCount(checked)
     await film.hold(1800)
   }
+  await film.click(review.getByRole('radio', { name: /^Approve/ }))
+  await film.hold(400)
   await film.click(button(review, 'Approve'))
   await film.hold(600)
   await film.click(button(bar(page), 'Merge'))

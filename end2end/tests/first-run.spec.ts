@@ -57,6 +57,7 @@ class Visitor {
   async approveAndMerge(): Promise<void> {
     const review = this.page.getByRole('region', { name: 'Your verdict' })
     await this.expectStep('Approve')
+    await this.click(review.getByRole('radio', { name: /^Approve/ }))
     await this.click(button(review, 'Approve'))
     await this.expectStep('Choose Merge')
     await this.click(button(bar(this.page), 'Merge'))

@@ -1,5 +1,7 @@
 // The page leads each person to their next step, and leaves nothing that they wrote or have to read behind.
 import type { Locator, Page } from '@playwright/test'
+import { Hands } from '../fixtures/browser/hands.ts'
+import { ScreenReader } from '../fixtures/browser/screen-reader.ts'
 import { button, card, comment } from '../fixtures/pages/points.ts'
 import { bar, hydrated, openChecks, openVerdict, saved, sendForReview } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
@@ -64,7 +66,7 @@ test('an editor who opens a ready design can merge or review it at once', async 
 test('`e` goes on from the last point into the other changes, and Finish names those that are left', { tag: '@main' }, async ({ team }) => {
   const filler = 'It is booked once and checked twice. '.repeat(70)
   const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(
-    (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${name === 'Rollout' ? filler : ''}\n\n${filler}\n`,
+    (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old.\n\n${filler}\n`,
   )
   const [ann, { page: rita, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
   const ritas = team.restClient(email)
@@ -72,7 +74,8 @@ test('`e` goes on from the last point into the other changes, and Finish names t
   await ann.send(proposal, email)
   const point = await ritas.comment(proposal, 'The keys plan is old.', 'Still?')
   await ritas.review(proposal, 1, 'request_changes', 'See the point.')
-  for (const name of ['keys', 'storage', 'retries', 'rollout']) await ann.edit(proposal, `${name} plan is old`, `${name} plan is fresh`)
+  for (const name of ['keys', 'storage', 'retries']) await ann.edit(proposal, `${name} plan is old`, `${name} plan is fresh`)
+  await ann.edit(proposal, 'rollout plan is old.', `rollout plan is old.\n\n${'One region goes first, then the next. '.repeat(60).trim()}`)
   await ann.reply(point, 'No more.', 'done')
   await ann.send(proposal)
 
@@ -81,25 +84,58 @@ test('`e` goes on from the last point into the other changes, and Finish names t
   await expect(card(rita, 'Still?')).toHaveAttribute('data-active', 'true')
   await expect(rita.getByRole('switch', { name: 'Changes since your review' })).toBeChecked()
   const form = await openVerdict(rita)
-  await expect(form).toContainText('You have not seen 3 changes, in “Storage”, “Retries” and “Rollout”')
+  await expect(form).toContainText('You have not checked 3 changes, in “Storage”, “Retries” and “Rollout”')
   await rita.keyboard.press('Escape')
   await expect(form).toBeHidden()
-  for (const [change, left] of [
-    [2, '2 to check'],
-    [3, '1 to check'],
+  await rita.keyboard.press('e')
+  await expect(rita.locator('#next-change')).toBeFocused()
+  await new Hands(rita).wheelToWords('The storage plan is', 200)
+  await expect(rita.locator('.rail-filter'), 'scrolling shows a change, and checks none').toContainText('3 to check')
+  for (const [key, change, left] of [
+    ['e', 2, '2 to check'],
+    ['n', 3, '1 to check'],
   ] as const) {
-    await rita.keyboard.press('e')
+    await rita.keyboard.press(key)
     await expect(rita.locator(`#change-${change}`)).toBeInViewport()
     await expect(rita.locator('.rail-filter')).toContainText(left)
   }
-  await expect(await openVerdict(rita)).toContainText('You have not seen 1 change, in “Rollout”')
+  await expect(await openVerdict(rita)).toContainText('You have not checked 1 change, in “Rollout”')
   await button(form, 'Show').click()
   await expect(rita.locator('#change-4')).toBeInViewport()
   await expect(rita.locator('.rail-filter'), 'this change is taller than the window').toContainText('1 to check')
   for (const key of 'eeee') await rita.keyboard.press(key)
-  await expect(rita.getByRole('region', { name: 'Your verdict' }).getByRole('radio', { name: /^Approve/ })).toBeChecked()
-  await expect(await openVerdict(rita)).not.toContainText('You have not seen')
+  await expect(rita.getByRole('region', { name: 'Your verdict' }).getByRole('radio', { checked: false })).toHaveCount(3)
+  await expect(await openVerdict(rita)).not.toContainText('You have not checked')
   await expect(filled(rita), 'the key submits nothing').toHaveText('Finish review')
+})
+
+test('on a phone the last change waits for a tap, is spoken, and stays in sight above a form without a verdict', async ({ team }) => {
+  const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
+  const { proposal } = await ann.createDesign('Limits', '## Calls\n\nWe allow 500 calls.\n\n## Keys\n\nA key lasts one day.\n')
+  await ann.send(proposal, email)
+  const point = await team.restClient(email).comment(proposal, 'A key lasts one day.', 'Longer?')
+  await team.restClient(email).review(proposal, 1, 'request_changes', 'See the point.')
+  await ann.edit(proposal, '500', '5000')
+  await ann.edit(proposal, 'one day', 'one week')
+  await ann.reply(point, 'A week.', 'done')
+  await ann.send(proposal)
+
+  const [reader, hands] = [await ScreenReader.on(page), new Hands(page)]
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, team, '')
+  await expect(card(page, 'Longer?').locator('ins')).toHaveText('week')
+  await hands.click(button(card(page, 'Longer?'), 'Satisfied'), { moves: true })
+  await reader.isAt(/^button: Other changes in Calls Show \(Removed “500”\. Added “5000”\.\)$/)
+  await hands.screen.atRest()
+  const form = page.getByRole('region', { name: 'Your verdict' })
+  await expect(page.locator('.rail-filter')).toContainText('1 to check')
+  await expect(form).toBeHidden()
+
+  await hands.click(page.locator('#next-change'), { moves: true })
+  await reader.hears(/^Removed “500”\. Added “5000”\.$/)
+  await expect(form.getByRole('radio', { checked: false })).toHaveCount(3)
+  await hands.screen.atRest()
+  await hands.screen.expectSeen(page.locator('.desk-text ins', { hasText: '5000' }))
 })
 
 test('a review that a merge overtakes can be asked about the accepted text', async ({ team }) => {

@@ -98,9 +98,15 @@ class Member extends Hands {
     await expect(form).toBeHidden()
   }
 
-  /** Gives the verdict that the end of the list has chosen. */
+  /** Has the other changes shown, and gives the verdict at the end of the list. */
   async finishList(verdict: string): Promise<void> {
     const form = this.page.getByRole('region', { name: 'Your verdict' })
+    await expect(async () => {
+      const [row] = await this.page.locator('.change-row:not(.done) > .cut').allTextContents()
+      if (row) await this.use(this.page.locator('.change-row', { hasText: row }))
+      expect(await form.isVisible()).toBe(true)
+    }).toPass({ timeout: 30_000 })
+    await this.use(form.getByRole('radio', { name: verdict }))
     await this.use(button(form, verdict))
     await expect(form).toBeHidden()
   }
@@ -258,7 +264,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await expect(byline(ada)).toHaveText(/Approved by .*Rita.* · Waiting for Gus$/)
     await expect(bar(ada.page).locator('.bar-status')).toContainText('In review')
     await ada.mergeEarly()
-    await expect(ada.dialog).toContainText('Approved by Rita Reviewer. Gus Guard approved an earlier revision.')
+    await expect(ada.dialog).toContainText('Approved by Rita Reviewer. Gus Guard’s approval does not count: the text has changed since.')
     await expect(button(ada.dialog, 'Merge without Gus Guard')).toBeVisible()
     await gus.open(design)
     await gus.finishList('Approve')

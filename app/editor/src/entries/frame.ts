@@ -52,7 +52,6 @@ import { focusAndReveal, focusById, focusInPlace } from "../base/viewport/focus.
 import { holdThroughRedraw } from "../base/viewport/place/redraw.ts";
 import { forgetReviews } from "../base/viewport/place/resume.ts";
 import { trackReturns } from "../base/viewport/place/return.ts";
-import { reveal } from "../base/viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "../sync/offline/memory-only.ts";
 
 /** The most recently mounted editor. Its text is empty once it is destroyed. */
@@ -119,11 +118,13 @@ const quorum = {
   focusInPlace,
   focusById,
   focusAndReveal,
-  reveal,
   holdThroughRedraw,
-  announceChange: (mark: Element): void => void loadNow(() => import("../reader/comparison/spoken-change.ts")).then((code) => code?.announceChange(mark)),
   isBrokenDiagram: async (source: string): Promise<boolean> => (await whenLoaded(() => import("../embeds/diagrams/mermaid.ts"))).isBroken(source),
-  readOn: (change: number): void => void loadNow(() => import("../reader/comparison/unseen-changes.ts")).then((code) => code?.readOn(change)),
+  showChanges(view: Uint32Array): void {
+    // The view is of WebAssembly's memory, and lasts only for this call.
+    const numbers = [...view];
+    void loadNow(() => import("../reader/comparison/unseen-changes.ts")).then((code) => code?.showChanges(numbers));
+  },
   remember,
   recall,
   pasteList,

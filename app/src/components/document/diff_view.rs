@@ -63,24 +63,23 @@ pub fn ChangeNavigation(
     /// Whether a list counts the changes, so that no buttons are needed.
     #[prop(into)]
     only_keys: Signal<bool>,
-    /// Set to the number of a change to go there.
+    /// Set to the number of a change that was shown in another way, to go on from there.
     #[prop(optional)]
-    wanted: RwSignal<Option<u32>>,
+    shown: RwSignal<Option<u32>>,
 ) -> impl IntoView {
     let (at, count) = (RwSignal::new(0_usize), Memo::new(move |_| changes.with(Vec::len)));
     Effect::watch(move || changes.get(), move |_, _, _| at.set(0), false);
     let go_to = move |to: usize| {
         if let Some(change) = changes.with_untracked(|changes| changes.get(to.checked_sub(1)?).copied()) {
-            highlight_change(change);
+            crate::editor::show_changes(&[change]);
             at.set(to);
         }
     };
     Effect::new(move || {
-        let Some(change) = wanted.get() else { return };
-        wanted.set(None);
+        let Some(change) = shown.get() else { return };
+        shown.set(None);
         if let Some(index) = changes.with_untracked(|changes| changes.iter().position(|one| *one == change)) {
-            go_to(index + 1);
-            crate::editor::read_on(change);
+            at.set(index + 1);
         }
     });
     let next = move || go_to(at.get_untracked() + 1);
@@ -110,21 +109,4 @@ pub fn ChangeNavigation(
         </Show>
     }
     .into_any()
-}
-
-/// Highlights a change and scrolls to it. The server gives each change an `id`; the class `current` is set only here.
-fn highlight_change(number: u32) {
-    let find = |selector: &str| document().query_selector(selector).ok()?;
-    if let Some(old) = find(".diff .current") {
-        let _ = old.class_list().remove_1("current");
-    }
-    if let Some(new) = find(&format!(".diff #change-{number}")) {
-        let _ = new.class_list().add_1("current");
-        // The server opens what holds a change, but the reader may have closed it since.
-        while let Ok(Some(closed)) = new.closest("details:not([open])")
-            && closed.set_attribute("open", "").is_ok()
-        {}
-        crate::editor::reveal(&new);
-        crate::editor::announce_change(&new);
-    }
 }

@@ -55,7 +55,7 @@ pub enum TextEvent {
     Scrolled { offset: u32 },
     /// Comparison only: its changes, in order.
     Changes { changes: Vec<TextChange> },
-    /// Comparison only: the keys of changes that have now been on the screen whole.
+    /// Comparison only: the keys of changes that the user has asked for, and that have now been shown whole.
     Seen { keys: Vec<String> },
 }
 

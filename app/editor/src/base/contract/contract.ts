@@ -111,7 +111,7 @@ export interface MarginHandle {
   arrange(): void;
   /** Scrolls a list so that the open card is level with its passage. */
   level(): void;
-  /** Shows the verdict's form at the end of the list, with its button away from the last one that was pressed. */
+  /** Shows the verdict's form at the end of the list. */
   offerVerdict(): void;
   /** Scrolls the text to a thread's passage. */
   visit(thread: string, why: Visit): void;

@@ -90,7 +90,7 @@ function adviseVerdict({ verdict, isDisputed, author }: Review): Advice {
   if (verdict === "request_changes")
     return { hint: `Continue as ${author} to answer. Or click your review at the top, and approve after all.` };
   if (isDisputed) return { hint: `Finish your review. Approve anyway, or request changes and continue as ${author}.` };
-  return { hint: "Look at any change that is left. The list then ends with Approve." };
+  return { hint: "Show any change that is left. Then choose Approve at the end of the list, and confirm it." };
 }
 
 function adviseMerge({ isReady, next }: Review): Advice {

@@ -32,8 +32,6 @@ export class Margin implements MarginHandle {
   /** What the next frame has to do besides placing. */
   #due: { level?: boolean; visit?: () => void } = {};
   #frame = 0;
-  /** Where the rail's last pressed button was. */
-  #pressed: DOMRect | undefined;
 
   constructor() {
     const served = document.querySelector(`${CARD}[data-active=true]`);
@@ -109,7 +107,7 @@ export class Margin implements MarginHandle {
   }
 
   offerVerdict(): void {
-    requestAnimationFrame(() => showVerdict(this.#pressed));
+    requestAnimationFrame(showVerdict);
   }
 
   visit(thread: string, why: Visit): void {
@@ -176,7 +174,6 @@ export class Margin implements MarginHandle {
 
   readonly #onUse = ({ type, target }: Event): void => {
     if (!(target instanceof Element && target.closest("#threads, .pins"))) return;
-    if (type === "click") this.#pressed = target.closest("button")?.getBoundingClientRect();
     // A frame sooner than the change of size is reported.
     this.arrange();
     // Only a tab stop shows a choice of the user. The target of a link gets the focus by itself.

@@ -1,25 +1,23 @@
 /** Says a change of a comparison in words, for screen readers. */
-import { announce } from "../../base/dom/toast.ts";
+import { WORD_MARKS } from "./marks.ts";
 
-const MARKS = "ins, del, tr.ins, tr.del";
 /** Longer changes are read in the text. */
 const MAX_CHARACTERS = 300;
 
-/** Announces the change that starts with this mark. */
-export function announceChange(first: Element): void {
-  const marks = [...(first.closest(".diff")?.querySelectorAll(`${MARKS}, .change`) ?? [])];
-  const rest = marks.slice(marks.indexOf(first));
-  const next = rest.findIndex((mark) => mark !== first && mark.id.startsWith("change-"));
-  const own = (next < 0 ? rest : rest.slice(0, next)).filter((mark) => mark === first || !mark.parentElement?.closest(MARKS));
-  const listed = [...first.querySelectorAll(".diagram-changes :is(ins, del)")];
-  const words = (first.matches(".diagram-change") ? ["Changed diagram.", ...listed.map(describe)] : own.map(describe)).join(" ");
-  announce(words.length > MAX_CHARACTERS ? `${words.slice(0, MAX_CHARACTERS)}…` : words, "aside");
+/** Returns what the change with these marks removes and adds. */
+export function describeChange(marks: readonly Element[]): string {
+  const diagram = marks[0]?.matches(".diagram-change") ? marks[0] : null;
+  const listed = diagram ? Array.from(diagram.querySelectorAll(".diagram-changes ins, .diagram-changes del")) : marks;
+  const words = [...(diagram ? ["Changed diagram."] : []), ...listed.map(describeMark)].join(" ");
+  if (words.length <= MAX_CHARACTERS) return words;
+  // Rust refuses JSON that has half of a character.
+  return `${words.slice(0, MAX_CHARACTERS).replace(/\p{Surrogate}$/u, "")}… The rest is in the text.`;
 }
 
-function describe(mark: Element): string {
-  const cells = mark instanceof HTMLTableRowElement ? [...mark.cells] : [mark];
+function describeMark(mark: Element): string {
+  const cells = mark.matches("tr") ? Array.from(mark.children) : [mark];
   const words = cells.map((cell) => cell.textContent.trim()).join(" ");
-  if (!mark.matches(MARKS)) return `${words}.`;
+  if (!mark.matches(WORD_MARKS)) return `${words}.`;
   const verb = mark.matches(".moved") ? "Moved" : mark.matches("ins, .ins") ? "Added" : "Removed";
   return words === "" ? `${verb}.` : `${verb} “${words}”.`;
 }

@@ -1,95 +1,93 @@
-/** Tells the page which changes of a comparison have been on the screen whole. Jumping past a change does not count. */
+/**
+ * Shows the changes of a comparison that the user asks for, and tells the page which of them have been shown whole. Nothing else makes a
+ * change seen: a page cannot tell whether somebody reads what is on the screen, and a screen reader has no screen.
+ */
 import type { Emit } from "../../base/contract/contract.ts";
+import { announce } from "../../base/dom/toast.ts";
 import { type Band, readingBand } from "../../base/viewport/screen.ts";
-import { revealSpan } from "../../base/viewport/scroll.ts";
-import { type Change, findChanges } from "./changes.ts";
-import { shownPart, stillUnread } from "./unread.ts";
+import { reveal, revealInList, revealSpan } from "../../base/viewport/scroll.ts";
+import { findChanges } from "./changes.ts";
+import { groupMarks } from "./marks.ts";
+import { describeChange } from "./spoken-change.ts";
+import { shownWith, unreadPart } from "./unread.ts";
 
-/** Text that is gone again after this long has only flown by. */
-const LOOK_MS = 120;
+const CLOSED = "details:not([open])";
 
-let current: SeenChanges | undefined;
-
-class SeenChanges {
-  readonly #changes: Change[];
-  readonly #emit: Emit;
-  readonly #unread = new Map<Element, Band[]>();
-  /** The unread blocks in the window, each with its part at the last look. */
-  readonly #inWindow = new Map<Element, Band | undefined>();
-  readonly #timer = setInterval(() => this.#look(), LOOK_MS);
-  readonly #observer = new IntersectionObserver((entries) => {
-    for (const { target, isIntersecting } of entries) {
-      if (isIntersecting && this.#unread.has(target)) this.#inWindow.set(target, undefined);
-      else this.#inWindow.delete(target);
-    }
-  });
-
-  constructor(root: HTMLElement, emit: Emit) {
-    this.#changes = findChanges(root);
-    this.#emit = emit;
-    for (const block of this.#changes.flatMap(({ elements }) => elements)) {
-      this.#unread.set(block, [{ top: 0, bottom: 1 }]);
-      this.#observer.observe(block);
-    }
-    emit({ type: "changes", changes: this.#changes.map(({ number, heading, key, blocks }) => ({ number, heading, key, blocks })) });
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
-    this.#observer.disconnect();
-  }
-
-  /** What the user has asked to see counts at once, so that a quick second key press goes on. */
-  readOn(number: number): void {
-    const blocks = this.#changes.find((change) => change.number === number)?.elements.filter((block) => this.#unread.has(block)) ?? [];
-    for (const block of blocks) for (let fold = foldOf(block); fold; fold = foldOf(block)) fold.open = true;
-    // A block that the page never draws, such as the source behind a drawing, cannot be waited for.
-    for (const block of blocks) if (!block.checkVisibility()) this.#unread.delete(block);
-    const drawn = blocks.filter((block) => this.#unread.has(block));
-    const [first, last] = [drawn[0], drawn.at(-1)];
-    if (first && last) {
-      const { top, height } = first.getBoundingClientRect();
-      revealSpan({ top: top + height * (this.#unread.get(first)?.[0]?.top ?? 0), bottom: last.getBoundingClientRect().bottom });
-    }
-    for (const block of drawn) this.#inWindow.set(block, { top: 0, bottom: 1 });
-    this.#look();
-    this.#report();
-  }
-
-  #look(): void {
-    if (this.#inWindow.size === 0 || document.hidden) return;
-    const [band, count] = [readingBand(), this.#unread.size];
-    for (const [block, before] of this.#inWindow) {
-      const now = foldOf(block) ? undefined : shownPart(block.getBoundingClientRect(), band);
-      this.#inWindow.set(block, now);
-      if (before && now) this.#unread.set(block, stillUnread(this.#unread.get(block) ?? [], before, now));
-      if (this.#unread.get(block)?.length === 0) for (const all of [this.#unread, this.#inWindow]) all.delete(block);
-    }
-    if (this.#unread.size < count) this.#report();
-  }
-
-  #report(): void {
-    const seen = this.#changes.filter(({ elements }) => !elements.some((block) => this.#unread.has(block)));
-    this.#emit({ type: "seen", keys: seen.map(({ key }) => key) });
-  }
+interface Tracker {
+  /** How much of each change has been shown, for those that have been shown in part. */
+  shown: Map<number, number>;
+  report(seen: number[]): void;
 }
 
-/** Returns a closed fold around or inside a block. */
-function foldOf(block: Element): HTMLDetailsElement | null {
-  return block.closest("details:not([open])") ?? block.querySelector("details:not([open])");
-}
+/** Only a proposal's page has one. */
+let tracker: Tracker | undefined;
 
-/** Reports the changes, and then those that have been seen. Returns the function that stops it. */
+/** Reports the changes, and later those that have been seen. Returns the function that stops it. */
 export function trackUnseenChanges(root: HTMLElement, emit: Emit): () => void {
-  const own = new SeenChanges(root, emit);
-  current = own;
+  const changes = findChanges(root);
+  const marks = groupMarks(root);
+  const own: Tracker = {
+    shown: new Map(),
+    report: (seen) => emit({ type: "seen", keys: changes.filter(({ number }) => seen.includes(number)).map(({ key }) => key) }),
+  };
+  tracker = own;
+  emit({
+    type: "changes",
+    changes: changes.map(({ number, heading, key, blocks }) => ({
+      number,
+      heading,
+      key,
+      blocks,
+      words: describeChange(marks.get(number) ?? []),
+    })),
+  });
   return () => {
-    own.stop();
-    if (current === own) current = undefined;
+    if (tracker === own) tracker = undefined;
   };
 }
 
-/** Scrolls to the first part of a change that has not been on the screen. */
-export function readOn(number: number): void {
-  current?.readOn(number);
+/** Shows the first of these changes and as many of the others as fit, and highlights and speaks them. A tall one goes on where it stopped. */
+export function showChanges(numbers: readonly number[]): void {
+  const root = document.querySelector(".diff #change-1")?.closest(".diff");
+  const all = root ? groupMarks(root) : new Map<number, Element[]>();
+  const changes = numbers.map((number) => ({ number, marks: all.get(number) ?? [] }));
+  const first = changes[0];
+  if (!root || !first?.marks[0]) return;
+  const shown = tracker?.shown ?? new Map<number, number>();
+  const marks = changes.flatMap((change) => change.marks);
+  makeRoom(marks);
+  reveal(first.marks[0]);
+  showAsMuchAsFits({ top: unreadPart(boxOf(first.marks), shown.get(first.number) ?? 0).top, bottom: boxOf(marks).bottom });
+
+  const band = readingBand();
+  for (const { number, marks } of changes) shown.set(number, shownWith(boxOf(marks), shown.get(number) ?? 0, band));
+  const seen = numbers.filter((number) => shown.get(number) === 1);
+  for (const number of seen) shown.delete(number);
+  for (const old of root.querySelectorAll(".current")) old.classList.remove("current");
+  for (const { marks } of changes.filter((change) => change === first || seen.includes(change.number))) {
+    marks[0]?.classList.add("current");
+    announce(describeChange(marks), "aside");
+  }
+  tracker?.report(seen);
+}
+
+/** Opens the folds that hide a mark, and keeps a drawer or a sheet off the text (`style/components/rail.css`). */
+function makeRoom(marks: readonly Element[]): void {
+  const foldOf = (mark: Element): HTMLDetailsElement | null => mark.closest(CLOSED) ?? mark.querySelector(CLOSED);
+  for (const mark of marks) for (let fold = foldOf(mark); fold; fold = foldOf(mark)) fold.open = true;
+  document.getElementById("threads")?.toggleAttribute("data-beside-changes", true);
+  const row = document.getElementById("next-change");
+  if (row) revealInList(row);
+}
+
+/** A stretch that fits already stays held where it is while pictures load. */
+function showAsMuchAsFits(stretch: Band): void {
+  if (shownWith(stretch, 0, readingBand()) < 1) revealSpan(stretch);
+}
+
+/** Leaves out what the page does not draw, such as the source behind a drawing. A change without anything drawn has nothing to wait for. */
+function boxOf(marks: readonly Element[]): Band {
+  const boxes = marks.filter((mark) => mark.checkVisibility()).map((mark) => mark.getBoundingClientRect());
+  const { top } = boxes[0] ?? readingBand();
+  return boxes.reduce((all, box) => ({ top: Math.min(all.top, box.top), bottom: Math.max(all.bottom, box.bottom) }), { top, bottom: top });
 }

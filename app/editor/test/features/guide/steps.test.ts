@@ -32,7 +32,7 @@ test("the current step says what to do, whatever the visitor did before", () => 
   const cases: [Partial<Review & Visit & Memory>, string, RegExp][] = [
     [{}, ">....", /^If you agree with an answer/],
     [{ verdict: "approve", hasOpenedWhy: true, hasStartedDesign: true }, ">x.xx", /choose Satisfied/],
-    [{ checked: 3 }, "x>...", /ends with Approve/],
+    [{ checked: 3 }, "x>...", /choose Approve at the end/],
     [{ checked: 3, isDisputed: true }, "x>...", /Approve anyway/],
     [{ checked: 3, verdict: "request_changes" }, "x>...", /^Continue as Mira/],
     [{ checked: 3, verdict: "request_changes", isActing: true }, "x>...", /^As Mira, answer and send/],

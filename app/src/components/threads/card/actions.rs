@@ -54,9 +54,7 @@ pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     } else {
         margin.active.set(None);
         editor::focus_in_place("threads");
-        if untrack(|| margin.is_checking()) {
-            margin.show_unseen_change();
-        }
+        margin.focus_unseen_changes();
     }
 }
 

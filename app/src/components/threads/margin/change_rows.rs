@@ -1,17 +1,21 @@
 //! The changes that no card shows, as one row for each section at the end of a reviewer's list.
 
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
-use model::outline::unseen::section_name;
+use model::outline::unseen::{say_changes, section_name};
 
 use super::state::MarginState;
+use super::unseen::NEXT_ROW;
 use crate::components::Icon;
 
 /// A section's changes.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub(super) struct ChangeRow {
     heading: String,
-    /// The number of its first change.
-    first: u32,
+    /// What a screen reader says of them.
+    words: String,
+    /// Their numbers. There is at least one.
+    all: Vec<u32>,
     /// The numbers of those that have not been seen.
     pub unseen: Vec<u32>,
 }
@@ -22,7 +26,8 @@ pub(super) fn use_change_rows() -> Memo<Vec<ChangeRow>> {
         let changes = if margin.is_checking() { margin.changes_to_read() } else { Vec::new() };
         let rows = changes.chunk_by(|(one, _), (next, _)| one.heading == next.heading).map(|section| ChangeRow {
             heading: section_name(&section[0].0.heading),
-            first: section[0].0.number,
+            words: say_changes(section.iter().map(|(one, _)| one)),
+            all: section.iter().map(|(one, _)| one.number).collect(),
             unseen: section.iter().filter(|(_, is_seen)| !is_seen).map(|(one, _)| one.number).collect(),
         });
         rows.collect()
@@ -32,25 +37,41 @@ pub(super) fn use_change_rows() -> Memo<Vec<ChangeRow>> {
 #[component]
 pub(super) fn ChangeRows(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let row = move |ChangeRow { heading, first, .. }| {
-        let unseen = Memo::new(move |_| rows.read().iter().find(|row| row.first == first).map_or_default(|row| row.unseen.clone()));
-        let is_next = move || {
-            let is_past_points = margin.active.get().is_none() && margin.listed.read().iter().all(|one| !one.state.is_pending());
-            is_past_points && rows.read().iter().find(|row| !row.unseen.is_empty()).is_some_and(|row| row.first == first)
-        };
-        let state = move || match unseen.read().len() {
+    let next = Memo::new(move |_| {
+        let is_past_points = margin.active.get().is_none() && margin.listed.read().iter().all(|one| !one.state.is_pending());
+        rows.read().iter().find(|row| is_past_points && !row.unseen.is_empty()).map(|row| row.all[0])
+    });
+    let row = move |ChangeRow { heading, all, .. }| {
+        let first = all[0];
+        let row = Memo::new(move |_| rows.read().iter().find(|row| row.all[0] == first).cloned().unwrap_or_default());
+        let if_next = move |value: &'static str| (next.get() == Some(first)).then_some(value);
+        let is_seen = move || row.read().unseen.is_empty();
+        let state = move || match row.read().unseen.len() {
             0 => "Seen".to_owned(),
             1 => "Show".to_owned(),
             count => format!("Show {count}"),
         };
-        let (is_seen, show) =
-            (move || unseen.read().is_empty(), move |_| margin.show_change(unseen.get_untracked().first().copied().unwrap_or(first)));
+        let show = move |click: MouseEvent| {
+            let ChangeRow { all, unseen, .. } = row.get_untracked();
+            // The second click of a double click would pass over what the first has shown, or was meant for Satisfied.
+            if click.detail() < 2 {
+                margin.show_changes(if unseen.is_empty() { &all } else { &unseen });
+            }
+        };
         view! {
-            <button type="button" class="point-line change-row" class:done=is_seen data-key=move || is_next().then_some("e") on:click=show>
+            <button
+                type="button"
+                class="point-line change-row"
+                class:done=is_seen
+                id=move || if_next(NEXT_ROW)
+                data-key=move || if_next("e")
+                aria-description=move || row.read().words.clone()
+                on:click=show
+            >
                 <Icon name=Signal::derive(move || if is_seen() { "check" } else { "circle" })/>
                 <span class="cut">"Other changes in " {heading}</span> " " <span>{state}</span>
             </button>
         }
     };
-    view! { <For each=move || rows.get() key=|row| format!("{} {}", row.first, row.heading) children=row/> }.into_any()
+    view! { <For each=move || rows.get() key=|row| format!("{} {}", row.all[0], row.heading) children=row/> }.into_any()
 }

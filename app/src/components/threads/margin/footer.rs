@@ -20,7 +20,7 @@ pub(super) fn RailFooter(children: Children) -> impl IntoView {
     view! {
         <div class="rail-foot">
             {children()}
-            <ChangeNavigation changes only_keys=Signal::derive(move || margin.is_checking()) wanted=margin.changes.wanted/>
+            <ChangeNavigation changes only_keys=Signal::derive(move || margin.is_checking()) shown=margin.changes.last_shown/>
             {move || answers().map(|text| view! { <p class="muted"><Icon name="send"/> {text}</p> })}
         </div>
     }

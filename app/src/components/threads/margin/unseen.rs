@@ -1,6 +1,9 @@
-//! The changes that a reviewer has to read, and which of them have been on the screen, in the text or in a card.
+//! The changes that a reviewer has to read, and which of them are seen.
+//!
+//! Only the reviewer's own gesture makes a change seen: asking to be shown it, or checking a point whose card shows it.
 
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use model::ids::ThreadId;
 use model::outline::unseen::TextChange;
 use model::rail::ThreadFilter;
@@ -13,6 +16,9 @@ use crate::editor;
 /// Stands before the key of a change that was read in a card, and so needs no row.
 const IN_CARD: char = '#';
 
+/// The `id` of the row whose changes are to be shown next.
+pub(super) const NEXT_ROW: &str = "next-change";
+
 /// The changes of the comparison on the screen.
 #[derive(Clone, Copy, Default)]
 pub struct Changes {
@@ -23,8 +29,8 @@ pub struct Changes {
     ticks: RwSignal<Vec<String>>,
     /// What the cards showed that the user has dealt with.
     read: StoredValue<Blocks>,
-    /// The change that the text should scroll to.
-    pub(super) wanted: RwSignal<Option<u32>>,
+    /// The change that a row or a form has just shown.
+    pub(super) last_shown: RwSignal<Option<u32>>,
 }
 
 impl MarginState {
@@ -89,15 +95,27 @@ impl MarginState {
         self.changes_to_read().into_iter().filter(|(_, is_seen)| !is_seen).map(|(one, _)| (one.number, one.heading)).collect()
     }
 
-    pub fn show_unseen_change(&self) {
-        if let Some((first, _)) = untrack(|| self.unseen_changes()).first() {
-            self.show_change(*first);
+    /// Shows the unseen changes of the first section that has any.
+    pub fn show_unseen_changes(&self) {
+        let unseen = untrack(|| self.unseen_changes());
+        let section = unseen.iter().take_while(|(_, heading)| *heading == unseen[0].1);
+        self.show_changes(&section.map(|(number, _)| *number).collect::<Vec<_>>());
+    }
+
+    /// Moves the focus to the row that is next, and leaves it to the reviewer to have its changes shown.
+    pub fn focus_unseen_changes(&self) {
+        if untrack(|| self.is_checking() && !self.unseen_changes().is_empty()) {
+            editor::focus_in_place(NEXT_ROW);
         }
     }
 
-    pub(super) fn show_change(&self, number: u32) {
+    pub(super) fn show_changes(&self, numbers: &[u32]) {
         self.active.set(None);
-        self.changes.wanted.set(Some(number));
+        self.shape.sheet_expanded.set(false);
+        self.changes.last_shown.set(numbers.first().copied());
+        // Effects run in order, so the sheet has its new height before the text is measured.
+        let numbers = numbers.to_vec();
+        spawn_local(async move { editor::show_changes(&numbers) });
     }
 
     fn shown_changes(&self) -> Vec<TextChange> {

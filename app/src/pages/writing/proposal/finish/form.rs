@@ -12,7 +12,7 @@ use crate::components::{
 };
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
-/// The summary is stored as a draft until it is sent.
+/// It starts without a verdict, so that each one is deliberate. The summary is stored as a draft until it is sent.
 #[component]
 pub(super) fn ReviewForm(
     revision: i32,
@@ -22,9 +22,6 @@ pub(super) fn ReviewForm(
     is_shown: Memo<bool>,
     /// Called after the review was submitted.
     changed: Callback<()>,
-    /// The verdict to start with. Only a list that was checked to its end has one, so that an approval is always deliberate.
-    #[prop(optional, into)]
-    likely: Signal<Option<Verdict>>,
     /// Shown above the button.
     #[prop(optional)]
     children: Option<Children>,
@@ -33,7 +30,6 @@ pub(super) fn ReviewForm(
     let MarginState { proposal, threads, .. } = expect_context();
     let summary = expect_context::<ProposalPageContext>().own_summary;
     let (verdict, resolves) = (RwSignal::new(None::<Verdict>), RwSignal::new(true));
-    Effect::new(move || verdict.set(likely.get()));
     Effect::new(move |_| {
         if matches!(submit.value().get(), Some(Ok(_))) {
             toasts.show(format!("You {} revision {revision}.", verdict.get_untracked().unwrap_or(Verdict::Comment).past_tense()));

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use model::next_step::Step;
 use model::proposal::view::Reading;
 use model::review::Verdict;
-use model::thread::{Kind, Outcome, Thread};
 
 use super::form::ReviewForm;
 use super::warnings::VerdictWarnings;
@@ -30,9 +29,6 @@ pub(in crate::pages::writing::proposal) fn ListVerdict() -> impl IntoView {
     });
     // The form stays mounted, because the hint of its own review can hide it before the answer arrives.
     let subject = Memo::new(move |before: Option<&Option<i32>>| revision.get().filter(|_| is_shown.get()).or(before.copied().flatten()));
-    let likely = Memo::new(move |_| {
-        Some(if margin.threads.with(|all| all.iter().any(objects)) { Verdict::RequestChanges } else { Verdict::Approve })
-    });
     Effect::new(move || {
         if is_shown.get() {
             editor::margin::offer_verdict();
@@ -49,16 +45,9 @@ pub(in crate::pages::writing::proposal) fn ListVerdict() -> impl IntoView {
             <section class="verdict-form list-verdict" aria-label="Your verdict" hidden=move || !is_shown.get() || is_judging.get()>
                 <h2>"Your review of revision " {revision}</h2>
                 <VerdictWarnings revision/>
-                <ReviewForm revision sent is_shown changed likely/>
+                <ReviewForm revision sent is_shown changed/>
             </section>
         }
     };
     (move || subject.get().map(form)).into_any()
-}
-
-/// Returns whether the user has said "Not yet", or has a blocking point open.
-fn objects(thread: &Thread) -> bool {
-    let outcome = thread.comments.iter().rev().find_map(|comment| comment.outcome);
-    let is_open = thread.resolved.is_none() || thread.drafted_outcome().is_some();
-    thread.is_started_by_caller() && is_open && (outcome == Some(Outcome::NotYet) || thread.kind == Kind::Blocking)
 }

@@ -1,4 +1,4 @@
-//! The changes that a reviewer has not had on the screen.
+//! The changes that a reviewer has not checked.
 
 use leptos::prelude::*;
 use model::outline::unseen::describe_unseen;
@@ -19,7 +19,7 @@ pub(super) fn UnseenChanges() -> impl IntoView {
                     class="button quiet compact"
                     popovertarget="judgement"
                     popovertargetaction="hide"
-                    on:click=move |_| margin.show_unseen_change()
+                    on:click=move |_| margin.show_unseen_changes()
                 >
                     "Show"
                 </button>
