@@ -44,9 +44,12 @@ test('a newer revision is announced and not swapped in, and the verdict stays wi
   await rita.reload()
   await hydrated(rita)
   await expect(text(rita)).toContainText('written twice')
-  await rita.getByRole('link', { name: 'Go to revision 2' }).click()
+  await expect(rita.getByRole('main').locator('a, button').first(), 'the first stop of Tab').toHaveText('Go to revision 2')
+  await rita.keyboard.press('u')
   await expect(text(rita).locator('del, ins')).toHaveText(['twice', 'once'])
   await expect(button(bar(rita), 'Finish review')).toBeVisible()
+  const reviewers = (await openChecks(rita)).getByRole('region', { name: 'Reviewers', exact: true })
+  await expect(reviewers).toContainText(/Approval not counted.*This approval does not count: the text has changed since\./s)
 })
 
 test('a comparison that skips changes which were not reviewed is named as such', async ({ team }) => {

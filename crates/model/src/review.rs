@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime, Weekday};
 
 use super::account::Person;
-use super::approval::IneligibleReason;
+use super::approval::{IneligibleReason, Uncounted};
 use super::ids::ReviewId;
 use super::sentence::say_day;
 
@@ -102,8 +102,8 @@ pub struct Review {
     #[cfg_attr(feature = "typescript", ts(as = "String"))]
     pub at: OffsetDateTime,
     pub standing: ReviewStatus,
-    /// Whether the reviewer has written in the proposal, so that their approval does not count.
-    pub author: bool,
+    /// Set for an approval that has not ended, and does not count in full.
+    pub uncounted: Option<Uncounted>,
     /// The revision that this approval was carried forward from.
     pub carried_from: Option<i32>,
     /// Whether it was given after the operator reset the reviewer's password, or linked a new sign-in to their account.
@@ -141,6 +141,8 @@ pub struct Reviewer {
     pub since: Option<OffsetDateTime>,
     /// Their current verdict and its revision.
     pub verdict: Option<(Verdict, i32)>,
+    /// Set if their last word is an approval that does not count in full.
+    pub uncounted: Option<Uncounted>,
     /// The heading paths of the sections that they were asked to read. Empty for everything.
     pub sections: Vec<Vec<String>>,
     /// Whether they have written in the newest revision, so that their approval cannot count.

@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::Element;
-use model::approval::IneligibleReason;
+use model::approval::Uncounted;
 use model::ids::AccountId;
-use model::review::{Review, ReviewStatus, Verdict};
+use model::review::{Review, ReviewStatus};
 use model::role::Role;
 
 use super::review_actions::ReviewActions;
@@ -41,6 +41,8 @@ pub fn ReviewList(
 #[component]
 fn ReviewItem(review: Review, mine: bool, role: Role, changed: Callback<()>) -> impl IntoView {
     let is_current = review.standing == ReviewStatus::Stands;
+    // The style sheet strikes out the badge of a review that is not current.
+    let is_uncounted = is_current && review.uncounted.is_some_and(Uncounted::is_total);
     let status_note = status_note(&review);
     let Review { id, by, revision, verdict, summary_html, at, carried_from, after_operator_reset, .. } = review;
     view! {
@@ -49,7 +51,7 @@ fn ReviewItem(review: Review, mine: bool, role: Role, changed: Callback<()>) -> 
                 <Avatar person=by.clone() size="small"/>
                 <strong>{by.name}</strong>
                 {via_token(by.via)}
-                <VerdictBadge verdict/>
+                <VerdictBadge verdict is_uncounted/>
                 <span class="muted small">"revision " {revision} {carried_suffix(carried_from)} " · " <Timestamp at/></span>
             </div>
             {(!summary_html.is_empty()).then(|| view! { <div class="prose comment translate" inner_html=summary_html></div> })}
@@ -69,15 +71,10 @@ pub fn carried_suffix(from: Option<i32>) -> Option<String> {
 /// Explains why a review does not count, or returns `None` if it does.
 fn status_note(review: &Review) -> Option<String> {
     match &review.standing {
-        ReviewStatus::Stands if review.author && review.verdict == Verdict::Approve => {
-            Some("Does not count: the reviewer has written in this text.".into())
-        }
-        ReviewStatus::Stands => None,
+        ReviewStatus::Stands | ReviewStatus::Barred(_) => review.uncounted.map(Uncounted::note),
         ReviewStatus::Replaced => Some("Replaced by a later review.".into()),
         ReviewStatus::Withdrawn => Some("Withdrawn.".into()),
         ReviewStatus::Dismissed { by, reason } => Some(format!("Dismissed by {}: {reason}", by.name)),
         ReviewStatus::Lapsed => Some("No longer counts: the reviewer left the team.".into()),
-        ReviewStatus::Barred(IneligibleReason::Machine) => Some("Does not count: the reviewer is a machine account.".into()),
-        ReviewStatus::Barred(why) => Some(format!("Does not count: {} is {} now.", review.by.name, why.phrase())),
     }
 }

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use model::ids::AccountId;
-use model::review::Reviewer;
+use model::review::{Reviewer, Verdict};
 
 use crate::components::{Avatar, RowMore, Timestamp, VerdictBadge};
 
@@ -20,7 +20,7 @@ pub fn ReviewerList(
 ) -> impl IntoView {
     let row = move |reviewer: Reviewer| {
         let status = reviewer_status(&reviewer, newest);
-        let Reviewer { person, why, note, awaited, .. } = reviewer;
+        let Reviewer { person, why, note, awaited, uncounted, .. } = reviewer;
         let actions = person.id.filter(|_| awaited).map(|account| actions.run(account));
         let (name, about) = (if person.id == Some(me) { "You".to_owned() } else { person.name.clone() }, person.name.clone());
         view! {
@@ -29,6 +29,7 @@ pub fn ReviewerList(
                 <p class="cut">{name} " " <span class="muted">{note}</span></p>
                 <p class="muted reviewer-verdict">{status}</p>
                 <RowMore about><p>{why}</p> {actions}</RowMore>
+                {uncounted.map(|why| view! { <p class="muted small reviewer-note">{why.note()}</p> })}
             </li>
         }
     };
@@ -48,8 +49,12 @@ pub fn ReviewerList(
 
 fn reviewer_status(reviewer: &Reviewer, newest: i32) -> AnyView {
     match *reviewer {
+        Reviewer { uncounted: Some(why), .. } if why.is_total() => {
+            view! { <VerdictBadge verdict=Verdict::Approve is_uncounted=true/> }.into_any()
+        }
         Reviewer { verdict: Some((verdict, revision)), .. } => {
-            view! { <VerdictBadge verdict/> {(revision != newest).then(|| format!(" on revision {revision}"))} }.into_any()
+            view! { <VerdictBadge verdict is_uncounted=false/> {(revision != newest).then(|| format!(" on revision {revision}"))} }
+                .into_any()
         }
         Reviewer { wrote: true, .. } => "An author now".into_any(),
         Reviewer { awaited: true, since: Some(at), .. } => view! { "Asked " <Timestamp at/> }.into_any(),

@@ -12,11 +12,16 @@ pub fn verdict_name(verdict: Verdict) -> &'static str {
 }
 
 #[component]
-pub fn VerdictBadge(verdict: Verdict) -> impl IntoView {
-    let tone = match verdict {
-        Verdict::Approve => "badge dotted success",
-        Verdict::RequestChanges => "badge dotted danger",
-        Verdict::Comment => "badge dotted",
+pub fn VerdictBadge(
+    verdict: Verdict,
+    /// Whether the verdict, if it is an approval, counts for nothing.
+    is_uncounted: bool,
+) -> impl IntoView {
+    let (class, name) = match verdict {
+        Verdict::Approve if is_uncounted => ("badge", "Approval not counted"),
+        Verdict::Approve => ("badge dotted success", verdict_name(verdict)),
+        Verdict::RequestChanges => ("badge dotted danger", verdict_name(verdict)),
+        Verdict::Comment => ("badge dotted", verdict_name(verdict)),
     };
-    view! { <span class=tone>{verdict_name(verdict)}</span> }
+    view! { <span class=class>{name}</span> }
 }

@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 pub struct StepRow {
     pub proposal: ProposalId,
-    /// As if an approval were missing and the text unedited. The caller corrects both.
+    /// As if an approval were missing, none were uncounted and the text were unedited. The caller corrects all three.
     pub facts: StepFacts,
     /// `None` if the text cannot differ from the newest revision. Otherwise a text that changes with either.
     pub edit_stamp: Option<String>,
@@ -67,6 +67,7 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: Acc
             conflicts: usize::try_from(row.conflicts).unwrap_or_default(),
             obstacle: Some(Obstacle::Approval),
             verdicts: list(row.verdicts).into_iter().map(given_verdict).collect(),
+            uncounted: Vec::new(),
             points: list(row.points).into_iter().map(open_points).collect(),
             more_awaited: usize::try_from(row.awaited_count).unwrap_or_default().saturating_sub(awaited.len()),
             awaited,

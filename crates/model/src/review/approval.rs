@@ -11,9 +11,11 @@ use crate::review::Verdict;
 
 mod carry_forward;
 mod coverage;
+mod uncounted;
 
 pub use carry_forward::{EditorialRevision, carry_forward_source};
 pub use coverage::{AcceptedSnapshot, ChangeLocation, Coverage, CoverageInput, compute_coverage, shows_every_change};
+pub use uncounted::{Uncounted, UncountedApproval, say_approvals};
 
 /// The parts of a revision that approvals depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,6 +11,7 @@ use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
 use model::ids::{AccountId, ProposalId, TeamId};
 use model::listing::{ListQuery, ListedRow, Listing, StatusFilter};
+use model::next_step::StepFacts;
 use model::page::Page;
 use model::proposal::ProposalState;
 use model::role::Permission;
@@ -70,7 +71,11 @@ impl Service {
         let undecided: Vec<ProposalId> = undecided.filter_map(|design| Some(design.current.as_ref()?.id)).collect();
         let (statuses, steps) =
             tokio::join!(self.statuses(&in_review), db::next_steps::load(&self.db, &undecided, browse.viewer, browse.at));
-        let (statuses, steps) = (statuses?, steps?.into_iter().map(|row| (row.proposal, row.facts)).collect::<HashMap<_, _>>());
+        let statuses = statuses?;
+        let steps: HashMap<_, _> = steps?
+            .into_iter()
+            .map(|row| (row.proposal, StepFacts { uncounted: self.uncounted_approvals(row.proposal), ..row.facts }))
+            .collect();
         let items = designs.into_iter().filter_map(|design| {
             let line = lines.iter().find(|line| line.design == design.id.0)?;
             Some(writer.design(design, line, &statuses, &steps))

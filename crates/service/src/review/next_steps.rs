@@ -60,6 +60,7 @@ impl Service {
             let facts = rows.remove(&proposal).map(|row| StepFacts {
                 is_edited: self.edited_texts.get(&row).unwrap_or(true),
                 obstacle,
+                uncounted: self.uncounted_approvals(proposal),
                 ..row.facts
             });
             (proposal, Progress { status, facts })

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use model::approval::UncountedApproval;
 use model::design::{DesignCard, DesignSummary};
 use model::ids::ProposalId;
 use model::next_step::Obstacle;
@@ -43,6 +44,7 @@ pub(crate) struct Readiness(Mutex<HashMap<ProposalId, Evaluated>>);
 struct Evaluated {
     ready: bool,
     obstacle: Option<Obstacle>,
+    uncounted: Vec<UncountedApproval>,
     /// See [`db::statuses::StatusRow::stamp`].
     stamp: String,
     /// When it must be evaluated again, although its stamp is the same.
@@ -118,10 +120,10 @@ impl Service {
         // The texts of a batch are in memory together.
         for batch in outdated.chunks(MAX_GATES) {
             let ids: Vec<ProposalId> = batch.iter().map(|(_, proposal, _)| *proposal).collect();
-            let results = self.evaluate_gates(&ids).await?;
+            let mut results = self.evaluate_gates(&ids).await?;
             for (_, proposal, stamp) in batch {
-                let ((ready, obstacle), until) = results.get(proposal).copied().unwrap_or((UNAPPROVED, now + MAX_AGE));
-                self.readiness.remember(*proposal, Evaluated { ready, obstacle, stamp: stamp.clone(), until });
+                let ((ready, obstacle), uncounted, until) = results.remove(proposal).unwrap_or((UNAPPROVED, Vec::new(), now + MAX_AGE));
+                self.readiness.remember(*proposal, Evaluated { ready, obstacle, uncounted, stamp: stamp.clone(), until });
             }
         }
         let status = |row: db::statuses::StatusRow| {
@@ -131,6 +133,11 @@ impl Service {
             (row.proposal, ListedStatus { status, is_awaited: status == Status::Ready && row.is_awaited, obstacle })
         };
         Ok(rows.into_iter().map(status).collect())
+    }
+
+    /// Returns the approvals that did not count in full when the proposal's status was last asked for.
+    pub(crate) fn uncounted_approvals(&self, proposal: ProposalId) -> Vec<UncountedApproval> {
+        self.readiness.get(proposal).map_or_default(|last| last.uncounted)
     }
 
     /// Adds what their reviews have come to.
@@ -174,19 +181,23 @@ impl Service {
     }
 
     /// Decides as each proposal's own page does. A result ends with the time for comments, and at once if it rests on a slow room.
-    async fn evaluate_gates(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (GateResult, OffsetDateTime)>> {
+    async fn evaluate_gates(
+        &self,
+        proposals: &[ProposalId],
+    ) -> Result<HashMap<ProposalId, (GateResult, Vec<UncountedApproval>, OffsetDateTime)>> {
         let (revised, now) = (self.load_revised(proposals).await?, self.clock.now());
         let candidates: Vec<_> = revised.iter().map(|(context, newest)| Candidate::as_revised(context, newest)).collect();
         let inputs = load_gate_inputs(&mut *self.db.acquire().await?, &candidates, now).await?;
         let mut results = HashMap::new();
         for (context, newest) in &revised {
-            let Some(gate) = inputs.get(&context.proposal).map(super::gate_input::GateInput::gate) else { continue };
+            let Some(input) = inputs.get(&context.proposal) else { continue };
+            let gate = input.gate();
             let obstacle = gate.obstacle();
             let is_edited = if obstacle.is_none() { self.read_edited(context, newest).await? } else { Some(false) };
             let ends =
                 gate.requirements.iter().filter(|one| !one.passes()).filter_map(|one| one.until).chain(is_edited.is_none().then_some(now));
-            results
-                .insert(context.proposal, ((obstacle.is_none() && is_edited == Some(false), obstacle), ends.fold(now + MAX_AGE, Ord::min)));
+            let result = (obstacle.is_none() && is_edited == Some(false), obstacle);
+            results.insert(context.proposal, (result, input.facts.uncounted_approvals(), ends.fold(now + MAX_AGE, Ord::min)));
         }
         Ok(results)
     }

@@ -1194,8 +1194,8 @@ export type Review = {
   summary: string;
   at: string;
   standing: ReviewStatus;
-  /** Whether the reviewer has written in the proposal, so that their approval does not count. */
-  author: boolean;
+  /** Set for an approval that has not ended, and does not count in full. */
+  uncounted: Uncounted | null;
   /** The revision that this approval was carried forward from. */
   carried_from: number | null;
   /** Whether it was given after the operator reset the reviewer's password, or linked a new sign-in to their account. */
@@ -1261,6 +1261,8 @@ export type Reviewer = {
   since: string | null;
   /** Their current verdict and its revision. */
   verdict: [Verdict, number] | null;
+  /** Set if their last word is an approval that does not count in full. */
+  uncounted: Uncounted | null;
   /** The heading paths of the sections that they were asked to read. Empty for everything. */
   sections: Array<Array<string>>;
   /** Whether they have written in the newest revision, so that their approval cannot count. */
@@ -1622,6 +1624,8 @@ export type TextChange = {
   /** A hash of its words, so that a later edit makes it another change. */
   key: string;
   blocks: Blocks;
+  /** What it removes and adds, for screen readers. */
+  words: string;
 };
 
 /** An event, encoded as `{"status": {…}}`. It is externally tagged so that it can be parsed in one pass. */
@@ -1743,6 +1747,9 @@ export type ThreadTarget =
         to: number;
       };
     };
+
+/** Why an approval does not count for the newest revision, or not for all of it. */
+export type Uncounted = "author" | { ineligible: IneligibleReason } | "text_changed" | "accepted_text_changed" | "sections_changed";
 
 /** Opens or updates the one proposal that has the changes of a design's file. Role: editor. Conflicts: `text-conflict`, `held`. */
 export type UpdateFromFile = {

@@ -4,14 +4,15 @@ use model::invisible::spell_out;
 use std::collections::BTreeMap;
 
 use leptos::prelude::*;
+use model::account::Person;
 use model::approval::IneligibleReason;
 use model::decision::Vote;
-use model::review::ReviewStatus;
+use model::review::{ReviewStatus, Verdict};
 
 use crate::components::{Timestamp, VerdictBadge, carried_suffix, via_token};
 
 #[component]
-pub(super) fn VotesSection(votes: Vec<Vote>) -> impl IntoView {
+pub(super) fn VotesSection(votes: Vec<Vote>, authors: Vec<Person>) -> impl IntoView {
     let none = votes.is_empty();
     let mut revisions: BTreeMap<i32, Vec<Vote>> = BTreeMap::new();
     for vote in votes {
@@ -21,7 +22,7 @@ pub(super) fn VotesSection(votes: Vec<Vote>) -> impl IntoView {
         view! {
             <section class="votes-of" aria-label=format!("Votes on revision {number}")>
                 <h3>"Revision " {number}</h3>
-                <ul class="plain">{votes.into_iter().map(vote_row).collect_view()}</ul>
+                <ul class="plain">{votes.into_iter().map(|vote| vote_row(vote, &authors)).collect_view()}</ul>
             </section>
         }
     };
@@ -35,19 +36,28 @@ pub(super) fn VotesSection(votes: Vec<Vote>) -> impl IntoView {
     .into_any()
 }
 
-fn vote_row(Vote { by, verdict, summary, at, counted, standing: status, carried_from, .. }: Vote) -> impl IntoView {
+fn vote_row(Vote { by, verdict, summary, at, counted, standing: status, carried_from, .. }: Vote, authors: &[Person]) -> AnyView {
+    let is_uncounted = verdict == Verdict::Approve && !counted;
+    let is_author = by.id.is_some() && authors.iter().any(|author| author.id == by.id);
+    let reason = match status {
+        ReviewStatus::Stands if is_uncounted && is_author => "; did not count: they were an author".into(),
+        ReviewStatus::Stands if is_uncounted => "; did not count: it covered none of the merged changes".into(),
+        ReviewStatus::Replaced if is_uncounted => "; replaced by a later review".into(),
+        status => status_suffix(status),
+    };
     view! {
         <li class="vote">
             <div class="line">
                 <strong>{by.name}</strong>
                 {via_token(by.via)}
-                <VerdictBadge verdict/>
+                <VerdictBadge verdict is_uncounted/>
                 {counted.then(|| view! { <span class="badge">"counted"</span> })}
-                <span class="muted small"><Timestamp at record=true/> {carried_suffix(carried_from)} {status_suffix(status)}</span>
+                <span class="muted small"><Timestamp at record=true/> {carried_suffix(carried_from)} {reason}</span>
             </div>
             {(!summary.is_empty()).then(|| view! { <p class="vote-summary">{spell_out(&summary)}</p> })}
         </li>
     }
+    .into_any()
 }
 
 /// Returns a suffix that explains why a vote no longer counted at the merge.

@@ -14,12 +14,12 @@ use leptos::task::spawn_local;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::account::Person;
+use model::approval::say_approvals;
 use model::decision::MAX_SUMMARY;
 use model::error::AppError;
 use model::gate::{Gate, RequirementName, RequirementStatus};
 use model::proposal::why::suits_summary;
 use model::proposal::{MergeResult, ProposalPage};
-use model::review::{ReviewBoard, ReviewStatus, Verdict};
 use model::sentence::list_names;
 
 use self::built::{BUILT, BuiltQuestion};
@@ -144,7 +144,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     view! {
         <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
             <form class="stack merge-form" on:submit=submit on:keydown=on_key>
-                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_approved(&board, ctx.newest_revision()))}</p>
+                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| say_approvals(&board.reviews))}</p>
                 {move || say_missing(&awaited.get()).map(|missing| view! { <Notice tone=Tone::Warning>{missing}</Notice> })}
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
@@ -198,20 +198,6 @@ fn on_key(event: KeyboardEvent) {
         event.prevent_default();
     }
     submit_on_enter(event);
-}
-
-/// Returns "Approved by Jonas and Fay."
-fn who_approved(board: &ReviewBoard, revision: i32) -> String {
-    let approvals = board.reviews.iter().rev().filter(|review| review.verdict == Verdict::Approve && !review.author);
-    let standing = approvals.filter(|review| review.standing == ReviewStatus::Stands);
-    let [approvers, earlier] = [true, false]
-        .map(|is_newest| list_names(standing.clone().filter(|review| (review.revision == revision) == is_newest).map(|review| &review.by)));
-    match (approvers.is_empty(), earlier.is_empty()) {
-        (true, true) => "Nobody has approved.".to_owned(),
-        (true, false) => format!("{earlier} approved an earlier revision."),
-        (false, true) => format!("Approved by {approvers}."),
-        (false, false) => format!("Approved by {approvers}. {earlier} approved an earlier revision."),
-    }
 }
 
 /// Says whom a merge would go ahead without.

@@ -1,6 +1,7 @@
 //! The threads beside the text, under what the reviewers said of the whole.
 
 use leptos::prelude::*;
+use model::approval::Uncounted;
 use model::review::{Review, ReviewStatus};
 use model::sentence::{strip_tags, truncate_quote};
 
@@ -41,7 +42,8 @@ pub(super) fn share_summaries(board: Board) {
 pub(crate) fn Rail() -> impl IntoView {
     let ProposalPageContext { summaries, margin, .. } = expect_context();
     let list = move || {
-        let summary = |Review { by, verdict, summary_html: html, .. }| {
+        let summary = |Review { by, verdict, summary_html: html, uncounted, .. }| {
+            let is_uncounted = uncounted.is_some_and(Uncounted::is_total);
             let start = format!("> {}\n\n@{} ", truncate_quote(&strip_tags(&html), QUOTE_CHARS), by.name);
             let reply = move |_| {
                 margin.composer.body.update(|body| {
@@ -53,7 +55,8 @@ pub(crate) fn Rail() -> impl IntoView {
             };
             view! {
                 <div class="review-summary">
-                    <div class="comment-head"><Avatar person=by.clone() size="small"/> <strong>{by.name}</strong> {via_token(by.via)} <VerdictBadge verdict/></div>
+                    <div class="comment-head"><Avatar person=by.clone() size="small"/> <strong>{by.name}</strong> {via_token(by.via)} <VerdictBadge verdict is_uncounted/></div>
+                    {uncounted.map(|why| view! { <p class="muted small">{why.note()}</p> })}
                     <div class="prose comment translate" inner_html=html></div>
                     <button type="button" class="button quiet compact" hidden=move || !margin.user.may_discuss.get() on:click=reply>"Reply"</button>
                 </div>

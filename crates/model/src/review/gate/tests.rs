@@ -17,6 +17,7 @@ mod comment_time;
 mod needs;
 mod owners;
 mod practices;
+mod uncounted;
 
 fn person(number: u8) -> Person {
     let name = ["Ada", "Bo", "Cy", "Di"][usize::from(number)];

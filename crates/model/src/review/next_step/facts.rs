@@ -3,7 +3,7 @@
 use time::Duration;
 
 use crate::account::{Caller, Person};
-use crate::approval::SubmittedVerdict;
+use crate::approval::{SubmittedVerdict, UncountedApproval};
 use crate::gate::{Gate, RequirementName};
 use crate::ids::AccountId;
 
@@ -32,6 +32,8 @@ pub struct StepFacts {
     pub obstacle: Option<Obstacle>,
     /// All verdicts on all revisions, oldest first.
     pub verdicts: Vec<GivenVerdict>,
+    /// The approvals that the gate does not count in full.
+    pub uncounted: Vec<UncountedApproval>,
     pub points: Vec<OpenPoints>,
     /// The first few awaited reviewers. The viewer is among them if they are awaited.
     pub awaited: Vec<Person>,

@@ -1,6 +1,7 @@
 //! What the reviewers have said, in one sentence.
 
 use super::{GivenVerdict, StepFacts};
+use crate::account::Person;
 use crate::approval::{SubmittedVerdict, is_current};
 use crate::review::Verdict;
 use crate::sentence::list_names;
@@ -24,7 +25,8 @@ impl StepFacts {
             });
             named = Some(revision);
         }
-        named.map(|_| parts.join(", ") + &self.count_points())
+        parts.extend(self.say_uncounted());
+        (!parts.is_empty()).then(|| parts.join(", ") + &self.count_points())
     }
 
     /// Returns the same reviews as a headline: "Bo requests changes. Cy and Di approve."
@@ -40,7 +42,21 @@ impl StepFacts {
                 Verdict::Approve => format!("{who} approve{ending}."),
             })
         };
-        ORDER.into_iter().filter_map(sentence).reduce(|all, next| format!("{all} {next}"))
+        let uncounted = self.say_uncounted().map(|words| format!("{words}."));
+        ORDER.into_iter().filter_map(sentence).chain(uncounted).reduce(|all, next| format!("{all} {next}"))
+    }
+
+    /// Returns whether the gate does not count somebody's approval of the newest revision in full.
+    pub fn is_uncounted(&self, person: &Person) -> bool {
+        self.uncounted.iter().any(|one| one.revision == self.revision && Some(one.by) == person.id)
+    }
+
+    /// Returns "Bo’s approval does not count: it is by an author" for each such approval of the newest revision.
+    pub(super) fn say_uncounted(&self) -> impl Iterator<Item = String> {
+        self.uncounted.iter().filter(|one| one.revision == self.revision).filter_map(|one| {
+            let by = self.verdicts.iter().map(|given| &given.submitted.by).find(|by| by.id == Some(one.by))?;
+            Some(format!("{}’s approval {}", by.name, one.why.phrase()))
+        })
     }
 
     /// Returns "You have 5 comments to answer, and 1 is blocking."
@@ -56,11 +72,16 @@ impl StepFacts {
     }
 
     /// Lists the verdicts of one kind that bear on the newest revision.
-    fn counting(&self, verdict: Verdict) -> Vec<&SubmittedVerdict> {
+    pub(super) fn counting(&self, verdict: Verdict) -> Vec<&SubmittedVerdict> {
         let counts = |one: &&SubmittedVerdict| one.revision == self.revision || one.verdict == Verdict::RequestChanges;
         let current: Vec<&SubmittedVerdict> = self.current().map(|given| &given.submitted).filter(counts).collect();
         let has_judged = |one: &SubmittedVerdict| current.iter().any(|own| own.by == one.by && own.verdict != Verdict::Comment);
-        current.iter().copied().filter(|one| one.verdict == verdict && (verdict != Verdict::Comment || !has_judged(one))).collect()
+        let is_listed = |one: &&SubmittedVerdict| match verdict {
+            Verdict::Approve => !self.is_uncounted(&one.by),
+            Verdict::RequestChanges => true,
+            Verdict::Comment => !has_judged(one),
+        };
+        current.iter().copied().filter(|one| one.verdict == verdict).filter(is_listed).collect()
     }
 
     fn count_points(&self) -> String {

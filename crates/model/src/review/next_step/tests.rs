@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::account::Person;
-use crate::approval::{SubmittedVerdict, VerdictOutcome};
+use crate::approval::{SubmittedVerdict, Uncounted, UncountedApproval, VerdictOutcome};
 use crate::ids::AccountId;
 use crate::review::Verdict::{self, Approve, Comment, RequestChanges};
 
@@ -46,6 +46,7 @@ fn sent() -> StepFacts {
         conflicts: 0,
         obstacle: Some(Obstacle::Approval),
         verdicts: vec![],
+        uncounted: vec![],
         points: vec![],
         awaited: vec![],
         more_awaited: 0,
@@ -171,5 +172,38 @@ fn reviews_are_summed_up_with_the_bad_news_first() {
         ),
     ] {
         assert_eq!(found.as_deref(), Some(expected));
+    }
+}
+
+#[test]
+fn an_approval_that_does_not_count_is_named_with_its_reason_and_never_among_those_that_do() {
+    let facts = |revision, why| StepFacts {
+        revision: 2,
+        verdicts: vec![given(BO, Approve, 2), given(CY, Approve, revision)],
+        uncounted: vec![UncountedApproval { index: 1, by: person(CY).id.unwrap(), revision, why }],
+        ..sent()
+    };
+    let (by_author, said) = (facts(2, Uncounted::Author), "Cy’s approval does not count: it is by an author");
+    assert_eq!(by_author.byline().facts, ["By Ada", "Approved by Bo", said]);
+    assert_eq!(by_author.sum_up_reviews().unwrap(), format!("Bo approved revision 2, {said}"));
+    assert_eq!(by_author.say_verdicts().unwrap(), format!("Bo approves. {said}."));
+    assert_eq!(facts(1, Uncounted::TextChanged).byline().facts, ["By Ada", "Approved by Bo"]);
+}
+
+#[test]
+fn the_author_nudges_an_overdue_reviewer_who_nudges_nobody() {
+    let nudged = |facts: &StepFacts, who: usize| {
+        let viewer = Viewer { account: person(who).id.unwrap(), ..facts.viewer };
+        StepFacts { viewer, ..facts.clone() }.turn_to_nudge().map(|turn| turn.people)
+    };
+    let overdue = || StepFacts { is_overdue: true, authors: vec![person(ADA), person(DI)], ..with_bo() };
+    for facts in [
+        overdue(),
+        StepFacts { obstacle: None, ..overdue() },
+        StepFacts { points: vec![points(CY, 1)], ..overdue() },
+        StepFacts { is_outdated: true, ..overdue() },
+        StepFacts { awaited: vec![person(BO), person(CY)], ..overdue() },
+    ] {
+        assert_eq!([nudged(&facts, ADA), nudged(&facts, BO)], [Some(facts.awaited.clone()), None], "{facts:?}");
     }
 }

@@ -30,7 +30,7 @@ impl StepFacts {
         let approved = self.judged_by(Verdict::Approve).map(|who| format!("Approved by {who}"));
         let invited = self.invited_reviewers();
         let waiting = first_names(self.awaited.iter().chain(&invited), self.more_awaited).map(|who| format!("Waiting for {who}"));
-        Byline { facts: [authors, requested, approved].into_iter().flatten().collect(), waiting }
+        Byline { facts: [authors, requested, approved].into_iter().flatten().chain(self.say_uncounted()).collect(), waiting }
     }
 
     pub(super) fn name_awaited(&self) -> Option<String> {
@@ -52,7 +52,7 @@ impl StepFacts {
             Status::Ready => (approved(), "Ready to merge"),
             Status::ChangesRequested => (self.open_points().or_else(requested), "Changes requested"),
             _ => {
-                let partly = || approved().map(|approved| format!("{approved}, with things left"));
+                let partly = || approved().map(|approved| format!("{approved}, with things left")).or_else(|| self.say_uncounted().next());
                 (awaited().or_else(|| self.open_points()).or_else(partly), "Waiting for a reviewer")
             }
         };
@@ -60,9 +60,7 @@ impl StepFacts {
     }
 
     fn judged_by(&self, verdict: Verdict) -> Option<String> {
-        let counted = self.current().map(|given| &given.submitted).filter(|one| one.verdict == verdict);
-        let standing = counted.filter(|one| one.revision == self.revision || verdict == Verdict::RequestChanges);
-        first_names(standing.map(|one| &one.by), 0)
+        first_names(self.counting(verdict).into_iter().map(|one| &one.by), 0)
     }
 
     fn open_points(&self) -> Option<String> {

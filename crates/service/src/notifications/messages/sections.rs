@@ -46,7 +46,8 @@ impl News {
 
     fn section(&self, person: &Person, page: &str, links: &Links) -> Vec<Line> {
         let mut statements: Vec<&Statement> = self.statements.iter().filter(|said| said.by == *person).collect();
-        let tag = statements.iter().find_map(|said| verdict_tag(said.verdict?));
+        let is_uncounted = self.facts.as_ref().is_some_and(|facts| facts.is_uncounted(person));
+        let tag = statements.iter().find_map(|said| verdict_tag(said.verdict?, is_uncounted));
         let mut body = vec![Line::new(vec![Span::marked(&list_names([person]), Mark::Bold)])];
         body[0].spans.extend(tag.into_iter().flat_map(|tag| [Span::plain(" "), tag]));
         statements.dedup_by(|a, b| a.words == b.words);
@@ -107,8 +108,10 @@ fn describe_edits(edits: &[String]) -> Option<String> {
     Some(if rest.is_empty() { format!("{first}.") } else { format!("{first}, and more.") })
 }
 
-fn verdict_tag(verdict: Verdict) -> Option<Span> {
+/// The headline says why an approval does not count.
+fn verdict_tag(verdict: Verdict, is_uncounted: bool) -> Option<Span> {
     match verdict {
+        Verdict::Approve if is_uncounted => None,
         Verdict::Approve => Some(Span::marked("Approves", Mark::Tag(Tone::Good))),
         Verdict::RequestChanges => Some(Span::marked("Requests changes", Mark::Tag(Tone::Bad))),
         Verdict::Comment => None,

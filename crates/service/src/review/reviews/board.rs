@@ -5,14 +5,15 @@ use std::collections::HashMap;
 use api::reviews::GetReviewBoard;
 use async_trait::async_trait;
 use model::account::Caller;
-use model::approval::{VerdictOutcome, current_verdict_of, is_replaced};
+use model::approval::{UncountedApproval, VerdictOutcome, current_verdict_of, is_replaced};
 use model::ids::{AccountId, ProposalId};
 use model::inbox::InboxReason;
+use model::next_step::StepFacts;
 use model::practice::summary;
 use model::proposal::ProposalState;
 use model::references::Mentionable;
 use model::request::{ReviewRequest, describe_requests, note_on_requests};
-use model::review::{Day, PendingTurn, Review, ReviewBoard, ReviewStatus, Reviewer};
+use model::review::{Day, PendingTurn, Review, ReviewBoard, ReviewStatus, Reviewer, Verdict};
 use model::role::Permission;
 use render::Targets;
 
@@ -40,7 +41,7 @@ impl Handle<GetReviewBoard> for Service {
         let (requested, lists) =
             (db::reviews::list_requests(&self.db, proposal).await?, db::reading_lists::load(&self.db, proposal).await?);
         let request = self.request_note(&context, lists.get(&me).map_or(&[][..], Vec::as_slice)).await?;
-        let owed = self.pending_turns(proposal, me).await?;
+        let owed = self.pending_turns(proposal, me, &gate_input).await?;
         let returned = after_restore::returned_text(&gate_input.senders).filter(|_| grant.role.may(Permission::Administer));
         let today = db::review_requests::find_today(&self.db, team, self.clock.now()).await?;
         let is_waiting = context.state == ProposalState::InReview && !gate_input.facts.awaited_reviewers.is_empty();
@@ -51,11 +52,12 @@ impl Handle<GetReviewBoard> for Service {
         let carriable = carriable_approval(&gate_input, caller);
         run_cpu(summaries.len(), move || {
             let gate = gate_input.gate();
+            let uncounted = gate_input.facts.uncounted_approvals();
             ReviewBoard {
-                reviewers: reviewers(&gate_input, &requested, lists, due.as_ref()),
+                reviewers: reviewers(&gate_input, &uncounted, &requested, lists, due.as_ref()),
                 // A proposal that can be merged waits for nobody, whoever's turn it is.
                 owed: if gate.is_met() { Vec::new() } else { owed },
-                reviews: reviews(&gate_input, &names),
+                reviews: reviews(&gate_input, &uncounted, &names),
                 carriable,
                 needs: gate.needs(&gate_input.facts, me, is_author),
                 things_left: gate.things_left(&gate_input.facts, me, is_author),
@@ -78,6 +80,7 @@ impl Handle<GetReviewBoard> for Service {
 /// Returns the requested reviewers in order, then those who reviewed without being asked.
 fn reviewers(
     gate_input: &GateInput,
+    uncounted: &[UncountedApproval],
     requested: &[ReviewRequest],
     mut lists: HashMap<AccountId, Vec<Vec<String>>>,
     due: Option<&Day>,
@@ -91,6 +94,10 @@ fn reviewers(
             let (awaited, since) = requests.first().map_or((false, None), |request| (request.awaited, request.since));
             let verdict = current_verdict_of(&gate_input.facts.verdicts, account);
             let asked = requests.first().map_or(verdict.is_some(), |request| request.declined.is_none() && request.barred.is_none());
+            let is_last_word = |one: &&UncountedApproval| {
+                verdict.is_none_or(|(verdict, revision)| verdict == Verdict::Approve && revision <= one.revision)
+            };
+            let uncounted = uncounted.iter().filter(|one| one.by == account).filter(is_last_word).max_by_key(|one| one.revision);
             listed.push(Reviewer {
                 person: person.clone(),
                 why: describe_requests(&requests, due.map(|due| due.words.as_str())),
@@ -99,6 +106,7 @@ fn reviewers(
                 awaited,
                 since,
                 verdict,
+                uncounted: uncounted.map(|one| one.why),
                 wrote: gate_input.facts.is_author(person.id),
                 sections: lists.remove(&account).unwrap_or_default(),
             });
@@ -109,12 +117,12 @@ fn reviewers(
 
 impl Service {
     /// Describes people's pending turns for the others. An entry keeps only the newest verdict, so all reviews are summed up instead.
-    async fn pending_turns(&self, proposal: ProposalId, viewer: AccountId) -> Result<Vec<PendingTurn>> {
+    async fn pending_turns(&self, proposal: ProposalId, viewer: AccountId, gate_input: &GateInput) -> Result<Vec<PendingTurn>> {
         let turns = db::inbox::list_open_turns(&self.db, proposal).await?;
         let mut reviews = None;
         if turns.iter().any(|turn| turn.reason == InboxReason::Verdict) {
             let row = db::next_steps::load(&self.db, &[proposal], viewer, self.clock.now()).await?.pop();
-            reviews = row.and_then(|row| row.facts.sum_up_reviews());
+            reviews = row.and_then(|row| StepFacts { uncounted: gate_input.facts.uncounted_approvals(), ..row.facts }.sum_up_reviews());
         }
         let describe = |db::inbox::OpenTurn { person, reason, actor, detail, since }| {
             let summed = reviews.clone().filter(|_| reason == InboxReason::Verdict);
@@ -125,7 +133,7 @@ impl Service {
 }
 
 /// Returns all reviews, newest first.
-fn reviews(gate_input: &GateInput, (known, mentionables): &(Targets, Vec<Mentionable>)) -> Vec<Review> {
+fn reviews(gate_input: &GateInput, uncounted: &[UncountedApproval], (known, mentionables): &(Targets, Vec<Mentionable>)) -> Vec<Review> {
     let reviews = gate_input.reviews.iter().enumerate().map(|(index, review)| Review {
         id: review.id,
         by: review.submitted.by.clone().via(review.via.clone()),
@@ -135,7 +143,7 @@ fn reviews(gate_input: &GateInput, (known, mentionables): &(Targets, Vec<Mention
         summary: review.summary.clone(),
         at: review.at,
         standing: review_status(gate_input, index),
-        author: gate_input.facts.is_author(review.submitted.by.id),
+        uncounted: uncounted.iter().find(|one| one.index == index).map(|one| one.why),
         carried_from: review.carried_from,
         after_operator_reset: review.after_operator_reset || review.after_operator_link,
     });

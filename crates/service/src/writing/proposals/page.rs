@@ -46,7 +46,6 @@ impl Service {
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
         let facts =
             db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts.seen_by(caller));
-        frame.byline = facts.as_ref().map_or_default(StepFacts::byline);
         frame.awaited = match &facts {
             Some(facts) if facts.more_awaited > 0 => {
                 db::decisions::list_people(&self.db, &db::review_requests::list_awaited(&self.db, id).await?).await?
@@ -57,7 +56,7 @@ impl Service {
             if frame.base > 0 && frame.wrote {
                 frame.left_out = db::proposals::find_left_out(&self.db, id).await?;
             }
-            return Ok(ProposalPage { next: facts.map(|facts| facts.next_step()), ..frame });
+            return Ok(with_steps(frame, facts));
         };
         let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
         if frame.state == ProposalState::Merged && newest.has_later_edits {
@@ -66,12 +65,13 @@ impl Service {
         if frame.state == ProposalState::Merged && frame.wrote {
             frame.moved_edits = self.find_moved_edits(caller, id, &newest.text).await?;
         }
-        let (verdicts, obstacle) = if frame.state == ProposalState::InReview {
+        let (verdicts, obstacle, uncounted) = if frame.state == ProposalState::InReview {
             let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
             let obstacle = input.gate().obstacle();
-            (input.facts.verdicts, obstacle)
+            let uncounted = input.facts.uncounted_approvals();
+            (input.facts.verdicts, obstacle, uncounted)
         } else {
-            (db::reviews::list(&self.db, id).await?.into_iter().map(|review| review.submitted).collect(), None)
+            (db::reviews::list(&self.db, id).await?.into_iter().map(|review| review.submitted).collect(), None, Vec::new())
         };
         let ready = frame.state == ProposalState::InReview && obstacle.is_none();
         let changes_requested =
@@ -81,9 +81,15 @@ impl Service {
         let (verdict, mergeable) =
             (current_verdict_of(&verdicts, caller.account), ready && role.may(Permission::Write) && !frame.is_paused());
         let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
-        let next = facts.map(|facts| StepFacts { is_edited: edited, obstacle, ..facts }.next_step());
-        Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, next, ..frame })
+        let facts = facts.map(|facts| StepFacts { is_edited: edited, obstacle, uncounted, ..facts });
+        Ok(with_steps(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, ..frame }, facts))
     }
+}
+
+/// Adds the line under the title and the next step, which only an open proposal has.
+fn with_steps(page: ProposalPage, facts: Option<StepFacts>) -> ProposalPage {
+    let Some(facts) = facts else { return page };
+    ProposalPage { byline: facts.byline(), next: Some(facts.next_step()), ..page }
 }
 
 #[async_trait]

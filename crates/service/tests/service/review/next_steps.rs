@@ -19,6 +19,7 @@ mod acts;
 mod agreement;
 mod people;
 mod together;
+mod uncounted;
 mod walk;
 
 /// Ada's P-2, a change to an accepted design.

@@ -4,6 +4,7 @@ use api::designs::{GetDecision, RenameDesign};
 use api::proposals::{CloseProposal, CompareSides, GetProposal, MergeProposal, SendForReview};
 use api::reviews::{CarryApproval, DismissReview, GetGate, GetReviewBoard, SetSectionViewed, SubmitReview, WithdrawReview};
 use model::account::Caller;
+use model::approval::Uncounted;
 use model::diff::DiffMode;
 use model::error::AppError;
 use model::gate::RequirementName;
@@ -312,7 +313,7 @@ async fn an_authors_approval_is_shown_and_does_not_count(db: PgPool) {
     let proposal = world.sent_proposal().await;
     world.review(&world.ada, proposal, 1, Verdict::Approve).await.unwrap();
     let board = world.service.call(&world.ada, GetReviewBoard { proposal }).await.unwrap();
-    assert!(board.reviews[0].author);
+    assert_eq!(board.reviews[0].uncounted, Some(Uncounted::Author));
     assert!(!board.gate.requirements[1].passes());
 }
 
