@@ -135,7 +135,11 @@ async function join(team: TestTeam, link: string, name: string): Promise<Member>
   return member
 }
 
-test('a new team decides in three rounds, amends twice, and finds what holds today', { tag: '@main' }, async ({ team, quorum, servers }) => {
+test('a new team decides in three rounds, amends twice, and finds what holds today', { tag: '@main' }, async ({
+  team,
+  quorum,
+  servers,
+}) => {
   test.slow()
   const [admin, guard] = [await team.signInAs('Ada Admin', 'admin'), await team.signInAs('Gus Guard', 'commenter')]
   const [ada, gus, design] = [new Member(admin.page), new Member(guard.page), `/teams/${team.slug}/designs/1`]
@@ -216,17 +220,30 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     // The open card offers Sam's edit only after a pause, which moves the cards below.
     await expect(card(ada.page, OBJECTION).locator('.change-picker')).toContainText('April')
 
+    // The fix comes after Done.
+    await ada.answer(REMINDER, 'Done')
     const reminder = await ada.openCard(REMINDER)
     await ada.clickAfter('two reminders.')
     await ada.type(` ${OWNERS}`)
     await expect(reminder.getByRole('checkbox', { checked: true })).toHaveAccessibleName(OWNERS)
-    await ada.use(button(reminder, 'Done'))
     const objection = await ada.openCard(OBJECTION)
+    const april = objection.getByRole('checkbox', { name: /April/ })
     await expect(objection).toContainText('Which changes answer this?')
-    await ada.use(objection.getByRole('checkbox', { name: /April/, checked: false }))
+    await expect(april).not.toBeChecked()
+    await ada.use(april)
+    await confirmed(ada.page)
+    await ada.page.reload()
+    await hydrated(ada.page)
+    await expect(objection).toHaveAttribute('data-active', 'true')
+    await expect(april).toBeChecked()
+    await ada.use(april)
     await ada.use(button(objection, 'Done'))
     await confirmed(ada.page)
     await ada.takeStep('Send revision 2')
+    const empty = ada.dialog.getByRole('list', { name: 'Done without a change' })
+    await expect(empty.getByRole('listitem')).toHaveText([/Your Done on “Nothing says.*” shows no change\./])
+    await expect(empty.locator('ins')).toHaveText(['April'])
+    await ada.use(empty.getByRole('checkbox'))
     await expect(ada.dialog.getByRole('list', { name: 'Answers' }).getByRole('listitem')).toHaveCount(4)
     await expect(ada.dialog.getByRole('list', { name: 'Answers' }).locator('ins')).toHaveCount(2)
     await ada.send()
@@ -281,7 +298,9 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
       expect(sam.page.url()).toMatch(/\/proposals\/2\/write$/)
     }
     await Promise.all([ada.merge('Merge revision 3 without it'), expect(typeUntilMoved).toPass({ intervals: [0], timeout: 60_000 })])
-    await expect(editor(sam.page)).toContainText(`We start in May${Array.from({ length: typed }, (_, index) => ` or ${index + 1}`).join('')}`)
+    await expect(editor(sam.page)).toContainText(
+      `We start in May${Array.from({ length: typed }, (_, index) => ` or ${index + 1}`).join('')}`,
+    )
     expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
   })
 
@@ -309,7 +328,9 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     const api = team.restClient(admin.email)
     const proposal = await api.propose(1, 'Remind three times', 'People miss two.')
     await api.edit(proposal, 'two reminders', 'three reminders')
-    await team.restClient(guard.email).review(proposal, await api.send(proposal, `rita@${team.slug}.example.org`), 'approve', 'Nothing secret in it.')
+    await team
+      .restClient(guard.email)
+      .review(proposal, await api.send(proposal, `rita@${team.slug}.example.org`), 'approve', 'Nothing secret in it.')
     await ada.open(`${design}/proposals/3`)
     await ada.mergeEarly()
     await expect(ada.dialog.getByLabel('What changed, and why?')).toBeFocused()

@@ -54,7 +54,7 @@ pub struct Reply {
     /// Answer that you will not do it
     #[arg(long, conflicts_with = "done")]
     wont_do: bool,
-    /// Words of a changed sentence elsewhere that is part of this answer. Repeat the option for each change
+    /// Changed words outside the quoted passage that are part of this answer. Repeat the option for each change
     #[arg(long = "change", value_name = "QUOTE", requires = "done")]
     changes: Vec<String>,
 }

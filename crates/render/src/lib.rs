@@ -231,8 +231,10 @@ pub type RangePair = ((u32, u32), (u32, u32));
 pub const MAX_EXCERPT_LINES: usize = 6;
 
 /// Lists the changes between two texts in order, each with those of the passages in `ranges` whose excerpts show it.
-pub fn list_changes(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -> Vec<ListedChange> {
-    compare::excerpt::list(old, new, &to_bytes(old, new, ranges), targets)
+///
+/// For each set of ranges in `apart`, the changed words that it touches are not in one change with words that it does not touch.
+pub fn list_changes(old: &str, new: &str, ranges: &[RangePair], apart: &[Vec<RangePair>], targets: &Targets) -> Vec<ListedChange> {
+    compare::excerpt::list(old, new, &to_bytes(old, new, ranges), apart, targets)
 }
 
 fn to_bytes(old: &str, new: &str, ranges: &[RangePair]) -> Vec<Hunk> {

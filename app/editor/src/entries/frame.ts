@@ -224,12 +224,12 @@ const quorum = {
   },
   /** Counts an account's changes that exist only on this device or in this page. */
   async unsent(account: string): Promise<number> {
-    const counts = await Promise.all(accountsOf(account).map(async (own) => (await countUnsentChanges(own)) + drafts.localOnly(own).length));
+    const counts = await Promise.all(accountsOf(account).map(async (own) => (await countUnsentChanges(own)) + drafts.localTexts(own).length));
     return counts.reduce((sum, count) => sum + count, countMemoryOnlyChanges());
   },
   /** Downloads every text with unsent changes as a file. */
   async download(account: string): Promise<void> {
-    for (const own of accountsOf(account)) await (await import("../features/offline/download.ts")).download(own, drafts.localOnly(own));
+    for (const own of accountsOf(account)) await (await import("../features/offline/download.ts")).download(own, drafts.localTexts(own));
   },
   /** Removes an account's offline copies, drafts and recent choices. Check `unsent` first. */
   async wipe(account: string): Promise<void> {

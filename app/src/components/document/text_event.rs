@@ -3,7 +3,6 @@
 use leptos::prelude::{GetUntracked, Notify, Set, SetValue};
 use model::bridge::events::TextEvent;
 use model::selection::ShownTexts;
-use model::thread::PointState;
 
 use crate::components::{MarginState, ReadingAt};
 
@@ -17,16 +16,7 @@ impl MarginState {
             TextEvent::Paused {} => self.paused.notify(),
             TextEvent::Heading { anchor } => self.reading_at.set(ReadingAt::Heading(anchor)),
             TextEvent::Scrolled { offset } => self.reading_at.set(ReadingAt::Offset(offset)),
-            TextEvent::Edited { thread, edits } => {
-                // Edits that are made beside an answer that was given already are not for that answer.
-                let round = self.round.get_untracked();
-                if self
-                    .threads
-                    .with_untracked(|all| all.iter().any(|one| one.id == thread && one.point_state(round) == PointState::ToAnswer))
-                {
-                    self.offers.change_choice(thread, |choice| choice.add_edits(edits));
-                }
-            }
+            TextEvent::Edited { thread, edits } => self.add_edits(thread, edits),
             TextEvent::Status { pending, .. } => {
                 self.offers.has_unsaved_edits.set_value(pending > 0);
                 return Some(event);

@@ -66,6 +66,7 @@ pub fn ThreadRail(
     deep_links::follow_links();
     opening::open_first_point();
     places::track_places();
+    offers::track_choices();
     open_form::track_writing();
     bridge::report_state();
     let rows = use_change_rows();

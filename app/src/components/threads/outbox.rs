@@ -18,6 +18,7 @@ use model::outgoing::{Act, Outgoing};
 use model::thread::Thread;
 use uuid::Uuid;
 
+pub(super) use self::act::wait_until_saved;
 pub use self::failures::{FailedActs, FailedCards};
 pub use self::stored::{decode_outgoing, encode_outgoing};
 pub use self::warnings::{FailedActsNotice, FailedActsWarning};

@@ -7,7 +7,8 @@ use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::reaction::Reaction;
 use model::revision::ComparisonSide;
 use model::thread::{
-    ChangeChoice, CommentVersion, Kind, LocatedThread, NewThread, OfferedChange, Outcome, PointDiff, Thread, ThreadPlace, ThreadTarget,
+    ChangeChoice, CommentVersion, EmptyAnswer, Kind, LocatedThread, NewThread, OfferedChange, Outcome, PointDiff, Thread, ThreadPlace,
+    ThreadTarget,
 };
 use time::Date;
 
@@ -73,6 +74,9 @@ operations! {
     /// Alters which changes the caller's unsent Done carries. Role: editor. Conflicts: `already-sent`.
     ChooseChanges { thread: ThreadId, #[serde(default)] choice: ChangeChoice } -> (),
         rpc: "/rpc/threads/choose_changes", continue_as: true, limit: LongForm;
+
+    /// Lists the unsent Dones that the caller would send, whose passages are unchanged and which carry nothing. Role: editor.
+    ListEmptyAnswers { proposal: ProposalId } -> Vec<EmptyAnswer>, rpc: "/rpc/threads/empty_answers", continue_as: true;
 
     /// Posts what a meeting concluded about a point: agreed, parked, a risk, which needs a body, or a follow-up, which needs a body, a
     /// person and a date.

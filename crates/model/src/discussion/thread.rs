@@ -1,12 +1,14 @@
 //! Threads: discussions anchored to text.
 
 mod choice;
+mod choices;
 mod drafts;
 mod place;
 mod point;
 mod turn;
 
-pub use choice::{CarriedChange, ChangeChoice, ChangeName, OfferedChange, Positions};
+pub use choice::{CarriedChange, ChangeChoice, ChangeName, EmptyAnswer, OfferedChange, Positions};
+pub use choices::{Choices, KeptChoice};
 pub use drafts::describe_drafts;
 pub use place::{Blocks, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};

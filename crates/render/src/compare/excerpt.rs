@@ -1,13 +1,14 @@
 //! The small diff of one commented passage: the blocks that it touches ([`units`]), word by word ([`pieces`]), shortened ([`cut`]) and
-//! written as inline HTML ([`html`]). It leaves out the changes of other [`sentences`], which an answer can choose from a [`list`].
+//! written as inline HTML ([`html`]). It marks only the passage's own [`words`], and an answer can choose other changes from a [`list`].
 
 use model::thread::Blocks;
 
 use self::drawn::{DrawnChanges, DrawnPassage};
 pub use self::list::ListedChange;
 use self::pairs::Pairs;
-use self::pieces::{Compared, Content, Role};
+use self::pieces::{Compared, Content, Piece, Role};
 use self::units::{Selection, Units};
+use self::words::EditedSentence;
 use crate::changes::diff::{Hunk, trimmed};
 use crate::drawings::diagrams::Diagrams;
 use crate::links::targets::Targets;
@@ -22,6 +23,7 @@ mod pairs;
 mod pieces;
 mod sentences;
 mod units;
+mod words;
 
 const MOVED: &str = "Moved here";
 
@@ -30,7 +32,7 @@ const MOVED: &str = "Moved here";
 pub struct Excerpt {
     /// Sanitised inline HTML with `<del>` and `<ins>`. The passage is in `<mark>` if none of its own words changed.
     pub html: String,
-    /// Whether the sentences that the passage touches differ or have moved.
+    /// Whether the passage differs or has moved.
     pub changed: bool,
     /// The blocks whose changes `html` shows whole.
     pub shown: Blocks,
@@ -52,8 +54,8 @@ pub fn of(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Exc
 }
 
 /// Returns all changes in the order of the new text, each with those of the `passages` that it is in.
-pub fn list(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<ListedChange> {
-    compare(old, new, targets, |texts| texts.list(passages))
+pub fn list(old: &str, new: &str, passages: &[Hunk], apart: &[Vec<RangePair>], targets: &Targets) -> Vec<ListedChange> {
+    compare(old, new, targets, |texts| texts.list(passages, apart))
 }
 
 /// Two texts, with their blocks paired as on the page.
@@ -89,21 +91,24 @@ impl Texts<'_> {
             let compared = Compared::new(&old, &new);
             let is_renested = !compared.is_changed() && before.depths(&selection.old) != after.depths(&selection.new);
             let note = if selection.is_moved { Some(MOVED) } else { is_renested.then_some("Nested differently") };
-            let sentences = if compared.is_changed() { sentences::changes((before.text, &old), (after.text, &new)) } else { Vec::new() };
+            // A line that only the source has, such as a link's definition, is one change.
+            let has_sentences = compared.is_changed() && sources.0.is_none() && sources.1.is_none();
+            let sentences = if has_sentences { words::edited((before.text, &old), (after.text, &new)) } else { Vec::new() };
             let lines = Hunk { old: before.lines(&old), new: after.lines(&new) };
             for &(_, index) in group {
                 let passage = &passages[index];
                 let DrawnPassage { own, blocks, is_whole } = drawn.passage(&asked[index]).unwrap_or_else(|| {
-                    let own: Vec<_> = sentences.iter().filter(|change| change.is_in(passage)).collect();
-                    let (written, changed) = if own.len() == sentences.len() {
+                    let own = words::in_passage(&sentences, passage);
+                    let is_all = own.len() == sentences.len() && own.iter().all(|(at, edits)| edits.len() == sentences[*at].edits.len());
+                    let (written, changed) = if is_all {
                         (write(&compared, passage, selection.is_cut, note), compared.is_changed() || note.is_some())
                     } else if own.is_empty() {
                         (write(&Compared::new(&new, &new), passage, selection.is_cut, note), note.is_some())
                     } else {
-                        (write_sentences(&own, passage, note), true)
+                        (write_sentences(&sentences, &own, passage, note), true)
                     };
                     let html = if changed { drawn.lead(&asked[index]) } else { String::new() } + &written.html;
-                    let is_whole = changed && written.is_whole && own.len() == sentences.len();
+                    let is_whole = changed && written.is_whole && is_all;
                     DrawnPassage { own: Excerpt { html, changed, ..Excerpt::default() }, blocks: lines.clone(), is_whole }
                 });
                 excerpts[index] = Excerpt { shown: if is_whole { self.to_blocks(&blocks) } else { Blocks::default() }, ..own };
@@ -131,17 +136,25 @@ pub struct Written {
 }
 
 fn write(compared: &Compared<'_>, passage: &Hunk, is_cut: (bool, bool), note: Option<&'static str>) -> Written {
-    let (all, start) = compared.pieces(passage);
-    let mut pieces = cut::shorten(&all, start, is_cut);
-    let is_whole = cut::is_whole(&all, &pieces);
+    write_pieces(&compared.pieces(passage, &|_| true), is_cut, note)
+}
+
+/// Writes a sentence in which only these edits are marked.
+fn write_edits(sentence: &EditedSentence<'_>, edits: &[usize], passage: &Hunk, note: Option<&'static str>) -> Written {
+    write_pieces(&sentence.change.compared.pieces(passage, &|token| sentence.follows_one_of(edits, token)), (false, false), note)
+}
+
+fn write_pieces((all, start): &(Vec<Piece<'_>>, usize), is_cut: (bool, bool), note: Option<&'static str>) -> Written {
+    let mut pieces = cut::shorten(all, *start, is_cut);
+    let is_whole = cut::is_whole(all, &pieces);
     pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
     Written { html: html::write(&pieces), is_whole }
 }
 
-/// Writes each sentence on a line of its own, with the note after the last.
-fn write_sentences(changes: &[&sentences::SentenceChange<'_>], passage: &Hunk, note: Option<&'static str>) -> Written {
-    let shown = &changes[..changes.len().min(drawn::MAX_LINES)];
-    let note_at = |index: usize| note.filter(|_| index + 1 == shown.len());
-    let lines = shown.iter().enumerate().map(|(index, change)| write(&change.compared, passage, (false, false), note_at(index)).html);
-    Written { html: drawn::join(lines.collect(), changes.len() - shown.len()), is_whole: false }
+/// Writes each sentence that has some of a passage's `own` edits on a line of its own, with the note after the last.
+fn write_sentences(sentences: &[EditedSentence<'_>], own: &[(usize, Vec<usize>)], passage: &Hunk, note: Option<&'static str>) -> Written {
+    let shown = &own[..own.len().min(drawn::MAX_LINES)];
+    let note_at = |line: usize| note.filter(|_| line + 1 == shown.len());
+    let lines = shown.iter().enumerate().map(|(line, (at, edits))| write_edits(&sentences[*at], edits, passage, note_at(line)).html);
+    Written { html: drawn::join(lines.collect(), own.len() - shown.len()), is_whole: false }
 }

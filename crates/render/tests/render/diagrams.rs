@@ -146,8 +146,9 @@ fn a_card_names_its_part_and_each_changed_part_is_a_change_of_its_own() {
     for quote in ["a{Paid?}", "We retry."] {
         assert!(!excerpt(&new, quote).changed);
     }
-    let listed: Vec<String> = render::list_changes(FLOW, &new, &[], &Targets::default()).into_iter().map(|change| change.html).collect();
+    let listed: Vec<String> =
+        render::list_changes(FLOW, &new, &[], &[], &Targets::default()).into_iter().map(|change| change.html).collect();
     assert_eq!(listed, [relabelled, removed].map(|part| format!("<span class=\"part-name\">{part}</span>")));
-    let turned = render::list_changes(FLOW, &new.replace(" LR", " TD"), &[], &Targets::default());
+    let turned = render::list_changes(FLOW, &new.replace(" LR", " TD"), &[], &[], &Targets::default());
     assert!(turned[0].html.contains("<ins>TD</ins>"), "any other change shows its source");
 }

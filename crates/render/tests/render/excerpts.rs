@@ -5,6 +5,8 @@ use render::{Excerpt, Targets, TextMap};
 
 use super::{edited_text, html, length, range_of, seeded, text};
 
+mod words;
+
 /// Returns the excerpt of a passage that is carried to the new text.
 fn excerpt(old: &str, new: &str, passage: &str) -> Excerpt {
     let range = range_of(old, passage);
@@ -23,10 +25,10 @@ fn an_unchanged_passage_is_marked_whatever_changed_in_other_blocks() {
 }
 
 #[test]
-fn changes_in_the_passages_sentence_are_shown_and_those_of_other_sentences_are_not() {
+fn changes_in_the_passage_are_shown_and_those_of_other_sentences_are_not() {
     let (old, new) = ("Keys are in Redis. That is 4 GB.", "Keys are in Postgres. That is 4 GB.");
     assert_changed(old, new, "Keys are in Redis.", "Keys are in <del>Redis</del><ins>Postgres</ins>. That is 4 GB.");
-    assert_changed(old, new, "Keys", "<mark>Keys</mark> are in <del>Redis</del><ins>Postgres</ins>. That is 4 GB.");
+    assert_eq!(words(excerpt(old, new, "Keys")), ("<mark>Keys</mark> are in Postgres. That is 4 GB.".into(), false));
     assert_eq!(words(excerpt(old, new, "4 GB")), ("Keys are in Postgres. That is <mark>4 GB</mark>.".into(), false));
     assert_changed(old, &new.replace('4', "9"), "4 GB", "That is <del>4</del><ins>9</ins> GB.");
     assert_changed(
@@ -90,7 +92,7 @@ That takes a day.",
 }
 
 fn listed(old: &str, new: &str) -> Vec<String> {
-    render::list_changes(old, new, &[], &Targets::default())
+    render::list_changes(old, new, &[], &[], &Targets::default())
         .into_iter()
         .map(|change| format!("{}: {}", change.section, change.html))
         .collect()
@@ -160,7 +162,7 @@ fn addresses_formatting_and_structure_count_as_changes() {
 #[test]
 fn rows_code_and_pictures_are_inline() {
     let table = |code: &str| format!("| Fails | Code |\n|---|---|\n| The database | {code} |\n| The bank | 409 |\n");
-    assert_changed(&table("500"), &table("503"), "database", "The <mark>database</mark> · <del>500</del><ins>503</ins>");
+    assert_changed(&table("500"), &table("503"), "500", "The database · <del>500</del><ins>503</ins>");
     let code = "```text\ngraph LR\na --> b\n```\n";
     assert_eq!(excerpt(code, code, "LR").html, "graph <mark>LR</mark><br>a --&gt; b");
     let picture = format!("See ![the plan](/pictures/{}-12x8.png)", "a".repeat(64));
@@ -170,9 +172,11 @@ fn rows_code_and_pictures_are_inline() {
 #[test]
 fn a_long_block_is_cut_to_the_passage_and_the_changes() {
     let text = |size: &str| format!("{0}The passage, {0}It is {size} GB, {0}", "Filler goes on, ".repeat(50));
-    let html = excerpt(&text("4"), &text("12"), "The passage").html;
-    assert!(html.contains("<mark>The passage</mark>") && html.contains("<del>4</del><ins>12</ins>"), "{html}");
-    assert!(html.starts_with('…') && html.ends_with('…') && html.contains(" … ") && html.len() < 320, "{html}");
+    let html = excerpt(&text("4"), &text("12"), "is 4 GB").html;
+    assert!(html.contains("<del>4</del><ins>12</ins>") && html.starts_with('…') && html.ends_with('…') && html.len() < 200, "{html}");
+    let html = excerpt(&text("4"), &text("12"), &format!("The passage, {}It is 4 GB", "Filler goes on, ".repeat(50))).html;
+    assert!(html.contains("The passage") && html.contains("<del>4</del><ins>12</ins>"), "{html}");
+    assert!(html.starts_with('…') && html.ends_with('…') && html.contains(" … ") && html.len() < 600, "{html}");
 }
 
 #[test]
@@ -204,7 +208,7 @@ proptest! {
     ) {
         let excerpts = render::excerpts(&old, &new, &ranges, &Targets::default());
         prop_assert_eq!(excerpts.len(), ranges.len());
-        for change in render::list_changes(&old, &new, &ranges, &Targets::default()) {
+        for change in render::list_changes(&old, &new, &ranges, std::slice::from_ref(&ranges), &Targets::default()) {
  html::check_safe(&change.html)?;
 }
         for Excerpt { html, changed, .. } in excerpts {

@@ -282,6 +282,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::threads::AnswerPoint>(),
     Entry::of::<api::threads::OfferChanges>(),
     Entry::of::<api::threads::ChooseChanges>(),
+    Entry::of::<api::threads::ListEmptyAnswers>(),
     Entry::of::<api::threads::ConcludePoint>(),
     Entry::of::<api::threads::AssignThread>(),
     Entry::of::<api::threads::AttachThread>(),

@@ -206,6 +206,7 @@ fn threads() -> Vec<Row> {
             form(&[("thread", &ids.thread), ("outcome", "wont_do"), ("body", "")])
         }),
         function("threads/offer_changes", Write, "done", |ids| form(&[("thread", &ids.thread)])),
+        function("threads/empty_answers", Write, "done", |ids| form(&[("proposal", &ids.proposal)])),
         function("threads/choose_changes", Write, "conflict already-sent", |ids| form(&[("thread", &ids.thread)])),
         function("threads/conclude", Discuss, "invalid outcome", |ids| form(&[("thread", &ids.thread), ("outcome", "done")])),
         function("threads/conclude", Write, "invalid to", |ids| form(&[("thread", &ids.thread), ("outcome", "follow_up")])),

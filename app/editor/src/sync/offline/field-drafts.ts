@@ -89,6 +89,11 @@ export class FieldDrafts {
     return [...new Map(all.map((draft) => [keyOf(account, draft), draft])).values()];
   }
 
+  /** Returns those of them that somebody has written. The ticks of an answer are no text to warn of or to download. */
+  localTexts(account: string): FieldDraft[] {
+    return this.localOnly(account).filter(({ field }) => !field.startsWith("ticks "));
+  }
+
   /** Sends a draft to the server, and removes it from this device once the server has it. */
   moveToServer(account: string, draft: FieldDraft): void {
     const key = keyOf(account, draft);

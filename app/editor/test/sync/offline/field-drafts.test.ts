@@ -23,3 +23,11 @@ test("a replaced draft stays where it was, so a restricted design's words never 
   const stored = [...device].filter(([key]) => key.startsWith("draft "));
   assert.deepEqual(stored, [["draft ada payments open", "Refused."]]);
 });
+
+test("an answer's ticks are a draft, but no text that signing out would lose", () => {
+  const stored = { "draft ada payments answer 1": "Yes.", "draft ada payments ticks 2 1": "{}" };
+  Object.defineProperty(globalThis, "localStorage", { value: stored, configurable: true });
+  const drafts = new FieldDrafts();
+  assert.equal(drafts.localOnly("ada").length, 2);
+  assert.deepEqual(drafts.localTexts("ada"), [{ team: "payments", field: "answer 1", text: "Yes." }]);
+});

@@ -56,7 +56,7 @@ pub(super) fn CarriedChanges(thread: Memo<Thread>) -> impl IntoView {
     let carried = Memo::new(move |_| card.read().carried.clone());
     move || {
         if may_alter.get() {
-            return view! { <ChangePicker thread=thread.read_untracked().id is_given=true/> }.into_any();
+            return view! { <ChangePicker thread=thread.read_untracked().id/> }.into_any();
         }
         let (carried, mut above) = (carried.get(), String::new());
         let notes = [

@@ -9,12 +9,11 @@ use super::state::Card;
 use crate::components::Toasts;
 use crate::components::threads::margin::MarginState;
 
-/// How many changes an answer that has none yet offers at once. More would push its buttons off the screen.
+/// How many changes a card offers at once besides the ticked ones. More would push its buttons off the screen.
 const OFFERED_AT_ONCE: usize = 4;
 
-/// `is_given` says that the Done is stored already.
 #[component]
-pub(super) fn ChangePicker(thread: ThreadId, is_given: bool) -> impl IntoView {
+pub(super) fn ChangePicker(thread: ThreadId) -> impl IntoView {
     let (margin, card, toasts) = (expect_context::<MarginState>(), expect_context::<Card>(), expect_context::<Toasts>());
     let is_active = Memo::new(move |_| card.read().is_active);
     Effect::new(move || {
@@ -31,20 +30,19 @@ pub(super) fn ChangePicker(thread: ThreadId, is_given: bool) -> impl IntoView {
         None => card.read().diff.is_none() && offered.read().iter().all(|change| !change.is_ticked),
     });
     let shown = Memo::new(move |_| {
-        let (kept, first) = (shown_by_hand.get().unwrap_or_default(), if asks.get() { OFFERED_AT_ONCE } else { 0 });
+        let (mut listed, mut kept) = (offered.get(), shown_by_hand.get().unwrap_or_default());
+        let takes_any = asks.get() && !listed.iter().any(|change| change.is_likely);
+        kept.extend(listed.iter().filter(|change| takes_any || change.is_likely).take(OFFERED_AT_ONCE).cloned());
         let is_kept = |change: &OfferedChange| kept.iter().any(|kept| kept.name.is_same_change(&change.name));
-        let listed = offered.get().into_iter().enumerate();
+        listed.retain(|change| change.is_ticked || is_kept(change) || shows_all.get());
         listed
-            .filter(|(nth, change)| *nth < first || change.is_ticked || is_kept(change) || shows_all.get())
-            .map(|(_, change)| change)
-            .collect::<Vec<_>>()
     });
     let row = move |OfferedChange { name, section, html, .. }: OfferedChange| {
         let own = name.clone();
         let is_ticked = move || offered.read().iter().any(|change| change.is_ticked && change.name == own);
         let tick = move |event| {
             shown_by_hand.set(Some(shown.get_untracked()));
-            margin.tick_change(thread, (name.clone(), event_target_checked(&event)), is_given, toasts);
+            margin.tick_change(thread, name.clone(), event_target_checked(&event), toasts);
         };
         view! {
             <label title=spell_out(&section)>

@@ -41,7 +41,7 @@ pub(super) async fn send(outgoing: Outgoing, proposal: ProposalId, has_unsaved_e
 }
 
 /// The server finds an answer's changes in its own text, which must have the edits first.
-async fn wait_until_saved(has_unsaved_edits: StoredValue<bool>) -> Result<()> {
+pub async fn wait_until_saved(has_unsaved_edits: StoredValue<bool>) -> Result<()> {
     for _ in 0..WAITS {
         if has_unsaved_edits.try_get_value() != Some(true) {
             return Ok(());

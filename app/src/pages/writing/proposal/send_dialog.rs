@@ -3,6 +3,7 @@
 mod advice;
 mod diagrams;
 mod due;
+mod empty_answers;
 mod reading_lists;
 mod warnings;
 
@@ -18,6 +19,7 @@ use send_wrapper::SendWrapper;
 
 use self::advice::InvitationLinks;
 use self::due::DueChoice;
+use self::empty_answers::EmptyAnswers;
 use self::reading_lists::{ReadingLists, asked_again};
 use self::warnings::SendWarnings;
 use super::board::{Board, new_board};
@@ -121,6 +123,7 @@ pub(crate) fn SendDialog() -> impl IntoView {
                         <DueChoice due board/>
                         <ReadingLists picker advice lists board outline/>
                     </div>
+                    <EmptyAnswers waiting/>
                     <UnsentAnswers with_private=true/>
                     <SendWarnings outline leftovers advice remove/>
                 </div>

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::ids::ThreadId;
+
 /// The start and the end of some characters, as encoded Yjs relative positions in base64.
 pub type Positions = (String, String);
 
@@ -35,8 +37,10 @@ impl ChangeChoice {
 
     /// Ticks or unticks a change, whatever was chosen for that change before.
     pub fn set(&mut self, name: ChangeName, is_ticked: bool) {
-        let (list, other) = if is_ticked { (&mut self.ticked, &mut self.unticked) } else { (&mut self.unticked, &mut self.ticked) };
-        other.retain(|other| !other.is_same_change(&name));
+        for list in [&mut self.ticked, &mut self.unticked] {
+            list.retain(|other| !other.is_same_change(&name));
+        }
+        let list = if is_ticked { &mut self.ticked } else { &mut self.unticked };
         list.push(name);
     }
 }
@@ -58,6 +62,18 @@ pub struct OfferedChange {
     /// Sanitised, with `<del>` and `<ins>`.
     pub html: String,
     pub is_ticked: bool,
+    /// Whether it was made while the card was open or is in the passage's sentence, and no other comment has it.
+    pub is_likely: bool,
+}
+
+/// An unsent Done whose card would show no change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmptyAnswer {
+    pub thread: ThreadId,
+    /// The name of the author who gave it, unless that is the caller.
+    pub by: Option<String>,
+    /// The changes that no answer carries, newest first. Only the answer's writer is offered any.
+    pub offered: Vec<OfferedChange>,
 }
 
 /// What has become of a change that an answer carries.

@@ -31,7 +31,7 @@ impl ThreadPlace {
     }
 }
 
-/// How the sentences of a thread's passage differ between the text that it was started on and the shown text.
+/// How a thread's passage differs between the text that it was started on and the shown text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PointDiff {
     pub thread: ThreadId,

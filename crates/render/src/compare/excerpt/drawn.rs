@@ -52,7 +52,12 @@ impl<'d> DrawnChanges<'d> {
             };
             let [was, is] = [&line.sides.old, &line.sides.new].map(|part| part.as_ref().map_or(0..0, |part| part.span.clone()));
             let (bytes, written) = (Hunk { old: was, new: is }, Written { html: as_name(&line.html), is_whole: true });
-            Found { bytes, written, passages: (0..passages.len()).filter(|index| is_own(&passages[*index])).collect() }
+            Found {
+                sentence: bytes.clone(),
+                bytes,
+                written,
+                passages: (0..passages.len()).filter(|index| is_own(&passages[*index])).collect(),
+            }
         });
         Some(found.collect())
     }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::slice::from_ref;
 
-use crate::changes::diff::Hunk;
+use crate::changes::diff::{Hunk, trimmed};
 use crate::compare::plan::{self, Change, Inside};
 use crate::tree::{Block, BlockKind};
 
@@ -33,6 +33,19 @@ impl Pairs {
     /// Returns the pair that holds an offset of the new text.
     pub fn at(&self, offset: usize) -> Option<&Pair> {
         self.all[..self.all.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
+    }
+
+    /// Returns whether a passage kept its words while its block was rewritten so much that it counts as removed and added in one place.
+    pub fn is_rewritten_around(&self, (old, new): (&str, &str), passage: &Hunk) -> bool {
+        let (was, is) = (trimmed(old, &passage.old), trimmed(new, &passage.new));
+        let Some(added) = self.at(is.start).filter(|pair| pair.old.is_none() && !is.is_empty() && old[was.clone()] == new[is]) else {
+            return false;
+        };
+        let is_beside = |at: usize| {
+            let gap = if at <= added.new.start { at..added.new.start } else { added.new.end..at };
+            new.get(gap).is_some_and(|gap| !gap.contains(char::is_alphabetic))
+        };
+        self.changed.iter().any(|removed| removed.new.is_empty() && removed.old.contains(&was.start) && is_beside(removed.new.start))
     }
 
     /// Returns the blocks that have moved without another change.

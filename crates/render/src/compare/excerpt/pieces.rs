@@ -39,9 +39,9 @@ pub type Piece<'t> = (Role, Content<'t>);
 
 /// Old and new blocks, compared as one stream of words.
 pub struct Compared<'t> {
-    old: Vec<Token<'t>>,
-    new: Vec<Token<'t>>,
-    diff: WordDiff,
+    pub old: Vec<Token<'t>>,
+    pub new: Vec<Token<'t>>,
+    pub diff: WordDiff,
     /// How the structure changed.
     label: Option<String>,
 }
@@ -72,12 +72,18 @@ impl<'t> Compared<'t> {
     }
 
     /// Returns the pieces, and the index of the first that belongs to the passage.
-    pub fn pieces(&self, passage: &Hunk) -> (Vec<Piece<'_>>, usize) {
+    ///
+    /// `is_shown` tells by the index of a new token whether the change there is marked. Any other reads as the new text does.
+    pub fn pieces(&self, passage: &Hunk, is_shown: &dyn Fn(usize) -> bool) -> (Vec<Piece<'_>>, usize) {
+        let fate = |index: usize| self.diff.fates.get(index).map(|&fate| if is_shown(index) { fate } else { Fate::Kept });
+        // A note stands after the words that it is about.
+        let asides =
+            self.diff.asides.iter().filter(|(at, aside)| is_shown(at.saturating_sub(usize::from(!matches!(aside, Aside::Change(_))))));
         let (old_words, new_words) = (within(&self.old, &passage.old), within(&self.new, &passage.new));
         let touches = |deleted: &Range<usize>| deleted.start.max(old_words.start) < deleted.end.min(old_words.end);
-        let is_intact = self.diff.fates[new_words.clone()].iter().all(|&fate| fate == Fate::Kept)
-            && !self.diff.asides.iter().any(|(_, aside)| matches!(aside, Aside::Change(deleted) if touches(deleted)));
-        let (mut pieces, mut start, mut asides) = (Vec::new(), None, self.diff.asides.iter().peekable());
+        let is_intact = new_words.clone().all(|index| fate(index) == Some(Fate::Kept))
+            && !asides.clone().any(|(_, aside)| matches!(aside, Aside::Change(deleted) if touches(deleted)));
+        let (mut pieces, mut start, mut asides) = (Vec::new(), None, asides.peekable());
         for index in 0..=self.new.len() {
             while let Some((_, aside)) = asides.next_if(|(at, _)| *at <= index) {
                 match aside {
@@ -90,7 +96,7 @@ impl<'t> Compared<'t> {
                     Aside::Addresses(change) => pieces.push((Role::Note, Content::Addresses(change))),
                 }
             }
-            let role = match self.diff.fates.get(index) {
+            let role = match fate(index) {
                 None => break,
                 Some(Fate::Inserted) => Role::Inserted,
                 Some(Fate::Restyled) => Role::Restyled,
@@ -124,7 +130,7 @@ pub fn flatten<'t>(blocks: &[&'t Block<'t>]) -> Vec<Token<'t>> {
 }
 
 /// Returns the tokens from the first to the last that overlaps a source range.
-fn within(tokens: &[Token<'_>], range: &Range<usize>) -> Range<usize> {
+pub fn within(tokens: &[Token<'_>], range: &Range<usize>) -> Range<usize> {
     let overlaps = |token: &Token<'_>| token.span().is_some_and(|span| span.start.max(range.start) < span.end.min(range.end));
     tokens.iter().position(overlaps).zip(tokens.iter().rposition(overlaps)).map_or(0..0, |(first, last)| first..last + 1)
 }

@@ -124,7 +124,7 @@ impl Selection {
         let (was, is) = (trimmed(before.text, &passage.old), trimmed(after.text, &passage.new));
         let Some(pair) = pairs.at(is.start).filter(|_| !is.is_empty()) else { return Self::in_place(before, after, passage) };
         let has_stayed = pair.old.as_ref().is_some_and(|old| old.start < was.end && was.start < old.end);
-        if !has_stayed && before.text[was] == after.text[is.clone()] {
+        if !has_stayed && before.text[was] == after.text[is.clone()] && !pairs.is_rewritten_around((before.text, after.text), passage) {
             let old = pair.old.as_ref().map_or(0..0, |old| before.touched(old));
             let new = if old.is_empty() { after.touched(&is) } else { after.touched(&(pair.new.start..pair.new.end.max(is.end))) };
             if old.len().max(new.len()) <= MAX_UNITS {

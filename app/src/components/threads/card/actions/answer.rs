@@ -26,7 +26,8 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
         if lacks_words.get_untracked() {
             return focus_id(format!("answer-{id}"));
         }
-        let choice = margin.offers.take_choice(id);
+        // After Discuss the comment still needs its answer, for which the ticks stay.
+        let choice = outcome.map_or_default(|_| margin.take_choice(id));
         let changes = if outcome == Some(Outcome::Done) { choice } else { ChangeChoice::default() };
         let act = outcome.map_or(Act::Reply { thread: id, draft: false }, |outcome| Act::Answer { thread: id, outcome, changes });
         advance(&margin, id);
@@ -35,7 +36,7 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
     };
     view! {
         <div class="thread-form point-answer">
-            <ChangePicker thread=id is_given=false/>
+            <ChangePicker thread=id/>
             <CommentField text=note.text>
                 <textarea
                     class="input"

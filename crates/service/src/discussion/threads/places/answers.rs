@@ -1,7 +1,7 @@
 //! The changes that an answer carries. An author chooses them ([`choose`]), and cards and "Why?" show them ([`carried`]).
 //!
 //! A chosen change is a range of the comment's revision and a passage of the live text. It stands for whichever of today's changes touch
-//! either, so a later edit in the same sentence shows too.
+//! either, so a later edit of the same words shows too.
 
 use std::sync::Arc;
 
@@ -15,66 +15,90 @@ use render::{ListedChange, RangePair, Targets};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::Ranges;
 use super::texts::{AnchoredText, ThreadTexts};
-use crate::Result;
 use crate::blocking::run_cpu;
+use crate::{Result, Service};
 
 mod carried;
 mod choose;
+mod empty;
+mod offer;
 mod quotes;
+mod recency;
 mod ticks;
 
-/// The changes from a revision to a later text.
-struct ChangeList {
+/// A revision and a later text, with the threads' passages in both.
+struct TextPair {
     revision: i32,
     old: Arc<AnchoredText>,
     new: Arc<AnchoredText>,
-    /// The `passages` of a change are indexes of `rows`.
-    changes: Vec<ListedChange>,
     rows: Arc<[ThreadRow]>,
-    /// Where the rows are in the later text.
-    places: Ranges,
+    /// One for each row.
+    passages: Vec<RangePair>,
+}
+
+impl TextPair {
+    async fn load(texts: &mut ThreadTexts<'_>, revision: i32, to: ComparisonSide) -> Result<Self> {
+        let (old, new) = (texts.load(ComparisonSide::Revision(revision)).await?, texts.load(to).await?);
+        let (before, places) = (texts.place(&old).await?, texts.place_with_replacements(&new).await?);
+        let passages = before.iter().zip(&places).map(|(old, new)| (old.unwrap_or_default(), new.unwrap_or_default())).collect();
+        Ok(Self { revision, old, new, rows: texts.rows.clone(), passages })
+    }
+
+    fn passage_of(&self, thread: ThreadId) -> RangePair {
+        self.rows.iter().position(|row| row.id == thread).map_or_default(|row| self.passages[row])
+    }
+
+    /// Returns where a chosen change stands now. `stand_in` names the row of its new words.
+    fn place_of(&self, chosen: &ChosenChange, stand_in: usize) -> RangePair {
+        let new = self.rows.iter().position(|row| row.id == stand_in_id(stand_in)).map_or_default(|row| {
+            // Words that were edited keep to their anchors. What replaced them would include all that was added next to them since.
+            let anchored = self.new.resolved[row].filter(|(from, to)| from < to);
+            self.new.placements[row].unchanged().or(anchored).unwrap_or(self.passages[row].1)
+        });
+        (if chosen.revision == self.revision { chosen.old } else { (0, 0) }, new)
+    }
+
+    /// Lists the changes. No change has both words that a set of `apart` touches and words that it does not touch.
+    async fn compare(self, service: &Service, proposal: ProposalId, apart: Vec<Vec<RangePair>>) -> Result<ChangeList> {
+        let (old, new, mut targets) = (self.old.clone(), self.new.clone(), Targets::default());
+        // Loading the pictures reads both texts again.
+        if ["![", "<img"].iter().any(|sign| new.text.markdown.contains(sign)) {
+            targets.old_pictures = service.load_shown_side(proposal, old.side).await?.pictures;
+            targets.pictures = service.load_shown_side(proposal, new.side).await?.pictures;
+        }
+        let passage = |(row, passage): (&ThreadRow, &RangePair)| if is_stand_in(row) { RangePair::default() } else { *passage };
+        let passages: Vec<RangePair> = self.rows.iter().zip(&self.passages).map(passage).collect();
+        let length = old.text.markdown.len() + new.text.markdown.len();
+        let changes = run_cpu(length, move || render::list_changes(&old.text.markdown, &new.text.markdown, &passages, &apart, &targets));
+        Ok(ChangeList { changes: changes.await?, texts: self })
+    }
+}
+
+/// The changes from a revision to a later text.
+struct ChangeList {
+    texts: TextPair,
+    /// The `passages` of a change are indexes of the texts' rows.
+    changes: Vec<ListedChange>,
 }
 
 impl ChangeList {
-    async fn load(texts: &mut ThreadTexts<'_>, proposal: ProposalId, revision: i32, to: ComparisonSide) -> Result<Self> {
-        let (old, new) = (texts.load(ComparisonSide::Revision(revision)).await?, texts.load(to).await?);
-        let (before, places) = (texts.place(&old).await?, texts.place(&new).await?);
-        let pairs: Vec<RangePair> =
-            before.iter().zip(&places).map(|(old, new)| (old.unwrap_or_default(), new.unwrap_or_default())).collect();
-        let mut targets = Targets::default();
-        // Loading the pictures reads both texts again.
-        if ["![", "<img"].iter().any(|sign| new.text.markdown.contains(sign)) {
-            targets.old_pictures = texts.service.load_shown_side(proposal, old.side).await?.pictures;
-            targets.pictures = texts.service.load_shown_side(proposal, to).await?.pictures;
-        }
-        let (was, is) = (old.clone(), new.clone());
-        let length = was.text.markdown.len() + is.text.markdown.len();
-        let changes = run_cpu(length, move || render::list_changes(&was.text.markdown, &is.text.markdown, &pairs, &targets)).await?;
-        Ok(Self { revision, old, new, changes, rows: texts.rows.clone(), places })
-    }
-
     /// Returns the changes that touch a range of the revision or a range of the later text.
     fn find(&self, (old, new): RangePair) -> Vec<usize> {
-        let matching = |matches: &dyn Fn((u32, u32), (u32, u32)) -> bool| -> Vec<usize> {
-            let is_match = |change: &ListedChange| matches(change.old, old) || matches(change.new, new);
-            (0..self.changes.len()).filter(|index| is_match(&self.changes[*index])).collect()
-        };
+        let touches = |change: &ListedChange| overlap(change.old, old) || overlap(change.new, new);
+        let mut found: Vec<usize> = (0..self.changes.len()).filter(|index| touches(&self.changes[*index])).collect();
         // The source of an arrow includes that of its boxes, so an exact match must win.
-        let exact = matching(&|own, wanted| own == wanted && own.0 < own.1);
-        if exact.is_empty() { matching(&overlap) } else { exact }
-    }
-
-    /// Returns the changes that a chosen change stands for now. `stand_in` names the row of its new words.
-    fn find_chosen(&self, chosen: &ChosenChange, stand_in: usize) -> Vec<usize> {
-        let row = self.rows.iter().position(|row| row.id == stand_in_id(stand_in));
-        self.find((chosen.old, row.and_then(|row| self.places[row]).unwrap_or_default()))
+        let is_same = |own: (u32, u32), wanted: (u32, u32)| own == wanted && own.0 < own.1;
+        let all = found.iter().map(|index| &self.changes[*index]);
+        let exact: Vec<RangePair> =
+            all.filter(|change| is_same(change.old, old) || is_same(change.new, new)).map(|change| change.sentence).collect();
+        found.retain(|index| exact.is_empty() || exact.contains(&self.changes[*index].sentence));
+        found
     }
 
     /// Returns the threads whose own passages have a change.
     fn threads_of(&self, change: usize) -> impl Iterator<Item = &ThreadRow> {
-        self.changes[change].passages.iter().map(|index| &self.rows[*index])
+        self.changes[change].passages.iter().map(|index| &self.texts.rows[*index])
     }
 
     fn is_in_passage_of(&self, change: usize, thread: ThreadId) -> bool {
@@ -93,4 +117,8 @@ fn stand_in(thread: &ThreadRow, index: usize, (range, passage): (AnchorRange, Pa
 
 fn stand_in_id(index: usize) -> ThreadId {
     ThreadId(Uuid::from_u128(index as u128))
+}
+
+fn is_stand_in(row: &ThreadRow) -> bool {
+    row.kind == Kind::Praise && row.id.0.as_u64_pair().0 == 0
 }

@@ -4,9 +4,10 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use db::threads::ThreadRow;
-use model::anchor::{IndexedText, Passage};
+use model::anchor::{IndexedText, Passage, utf16_len};
 use model::ids::ThreadId;
 use model::revision::ComparisonSide;
+use model::thread::Kind;
 
 use super::Ranges;
 use super::texts::{AnchoredText, ThreadTexts};
@@ -33,6 +34,29 @@ impl ThreadTexts<'_> {
         let shown = self.load(side).await?;
         let places = self.place(&shown).await?;
         Ok(self.rows.iter().zip(places).filter_map(|(row, place)| Some((row.id, place?))).collect())
+    }
+
+    /// Like [`Self::place`], but a suggestion that the text has taken up also covers the words that it adds before or after its passage.
+    pub async fn place_with_replacements(&mut self, target: &Arc<AnchoredText>) -> Result<Ranges> {
+        let mut places = self.place(target).await?;
+        let suggestions: Vec<ThreadId> = self.rows.iter().filter(|row| row.kind == Kind::Suggestion).map(|row| row.id).collect();
+        if suggestions.is_empty() {
+            return Ok(places);
+        }
+        let (edits, rows, target) = (db::suggestions::list_edits(&self.service.db, &suggestions).await?, self.rows.clone(), target.clone());
+        run_cpu(target.text.markdown.len(), move || {
+            let text = IndexedText::new(&target.text.markdown);
+            for (row, place) in rows.iter().zip(&mut places) {
+                if let Some(((_, first), (from, to))) = edits.iter().find(|(thread, _)| *thread == row.id).zip(*place) {
+                    let before = text.slice(from, to).and_then(|words| first.replacement.find(words));
+                    let start = before.and_then(|before| from.checked_sub(utf16_len(&first.replacement[..before])));
+                    let wider = start.map(|start| (start, start + utf16_len(&first.replacement)));
+                    *place = wider.filter(|&(start, end)| text.slice(start, end) == Some(&first.replacement)).or(*place);
+                }
+            }
+            places
+        })
+        .await
     }
 
     /// Returns each thread's range in a text, or `None` if it is detached there.

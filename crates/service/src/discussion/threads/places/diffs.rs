@@ -54,7 +54,7 @@ impl Service {
     async fn diff_passages(&self, proposal: ProposalId, rows: Vec<ThreadRow>, to: ComparisonSide) -> Result<Vec<PointDiff>> {
         let Some(mut texts) = ThreadTexts::new(self, proposal, rows).await? else { return Ok(Vec::new()) };
         let (shown, rechecked) = (texts.load(to).await?, db::reviews::list_rechecked(&self.db, proposal).await?);
-        let (rows, places) = (texts.rows.clone(), texts.place(&shown).await?);
+        let (rows, places) = (texts.rows.clone(), texts.place_with_replacements(&shown).await?);
         let mut groups: BTreeMap<i32, Vec<(usize, bool)>> = BTreeMap::new();
         for (index, row) in rows.iter().enumerate().filter(|(index, _)| places[*index].is_some()) {
             let again = rechecked.get(&row.id).copied();

@@ -9,7 +9,11 @@ use model::thread::{CarriedChange, ChangeChoice, Kind, OfferedChange, Outcome, P
 use sqlx::PgPool;
 use testkit::world::{World, conflict_code, invalid_field};
 
+mod page;
 mod rounds;
+mod sending;
+mod sentences;
+mod ticks;
 
 const TEXT: &str = "# Hooks\n\n## Flow\n\nWe send a request. It has a body.\n\nWe retry five times.\n\n## Rollout\n\nWe start in May. \
                     Nobody is told.\n\n```mermaid\ngraph LR\n  a[Fail] --> b[Disable endpoint]\n```\n";
@@ -65,6 +69,12 @@ impl Scene {
             |change| if let CarriedChange::Shown { section, html } = change { format!("{section}: {html}") } else { format!("{change:?}") };
         self.diff(who, thread, to).await.into_iter().flat_map(|diff| diff.carried).map(describe).collect()
     }
+
+    /// Returns the words that a card marks as inserted in the live text.
+    async fn inserted(&self, who: &Caller, thread: ThreadId) -> Vec<String> {
+        let own = self.diff(who, thread, Live).await.map_or_default(|diff| diff.html);
+        tagged(&(own + &self.carried(who, thread, Live).await.concat()), "ins")
+    }
 }
 
 fn edited(edited: Vec<Positions>) -> ChangeChoice {
@@ -75,11 +85,16 @@ fn ticks(offered: &[OfferedChange]) -> Vec<bool> {
     offered.iter().map(|change| change.is_ticked).collect()
 }
 
+/// Returns the words in one kind of tag.
+fn tagged(html: &str, tag: &str) -> Vec<String> {
+    html.split(&format!("<{tag}>")).skip(1).map(|rest| rest.split("</").next().unwrap().trim().to_owned()).collect()
+}
+
 #[testkit::test]
 async fn a_chosen_change_is_private_until_it_is_sent_and_then_follows_later_edits(db: PgPool) {
     let scene = Scene::new(db, TEXT).await;
     let (world @ World { ada, bo, .. }, thread) = (&scene.world, scene.comment("a request").await);
-    let mut edits = scene.edit(ada, "a request", "", ", signed").await;
+    let mut edits = scene.edit(ada, "We send a ", "", "signed ").await;
     edits.extend(scene.edit(ada, "May.", "", " Each has a key.").await);
     scene.answer(ada, thread, Outcome::Done, edited(edits)).await;
     assert_eq!(scene.carried(ada, thread, Live).await, ["Rollout: <ins>Each has a key.</ins>"]);

@@ -9,7 +9,7 @@ use model::revision::ComparisonSide;
 use model::thread::{Blocks, CarriedChange, PointDiff};
 
 use super::super::texts::ThreadTexts;
-use super::{ChangeList, stand_in};
+use super::{ChangeList, TextPair, stand_in};
 use crate::{Result, Service};
 
 /// What one thread's answers carry, counted from one revision.
@@ -19,7 +19,7 @@ pub(crate) struct Carried {
     changes: Vec<CarriedChange>,
     /// The blocks whose changes the card shows whole.
     blocks: Blocks,
-    /// The UTF-16 ranges of the changes in the later text. A removal has the empty range at its block.
+    /// The UTF-16 ranges of the changes' sentences in the later text. A removed sentence has the empty range at its block.
     pub places: Vec<(u32, u32)>,
 }
 
@@ -73,7 +73,10 @@ impl Service {
         let sent = if let ComparisonSide::Revision(number) = to { texts.sent_at(number) } else { None };
         for (revision, threads) in by_revision.into_iter().rev() {
             if texts.sent_at(revision).is_some() && texts.can_load(ComparisonSide::Revision(revision)) {
-                let list = ChangeList::load(&mut texts, proposal, revision, to).await?;
+                let pair = TextPair::load(&mut texts, revision, to).await?;
+                let ranges = |chosen: &Vec<Chosen<'_>>| chosen.iter().map(|&(index, _, change)| pair.place_of(change, index)).collect();
+                let apart = threads.values().map(ranges).collect();
+                let list = pair.compare(self, proposal, apart).await?;
                 let is_later = |answer: &AnswerRow| sent.is_some_and(|sent| sent < answer.at);
                 carried.extend(threads.into_iter().map(|(thread, chosen)| list.carried_by(thread, &chosen, &is_later)));
             }
@@ -86,7 +89,7 @@ impl ChangeList {
     fn carried_by(&self, thread: ThreadId, chosen: &[Chosen<'_>], is_later: &dyn Fn(&AnswerRow) -> bool) -> Carried {
         let (mut found, mut missing) = (BTreeSet::new(), Vec::new());
         for &(index, answer, change) in chosen {
-            let now = self.find_chosen(change, index);
+            let now = self.find(self.texts.place_of(change, index));
             missing.extend(now.is_empty().then(|| if is_later(answer) { CarriedChange::Later } else { CarriedChange::Undone }));
             found.extend(now.into_iter().filter(|change| !self.is_in_passage_of(*change, thread)));
         }
@@ -98,8 +101,8 @@ impl ChangeList {
                 blocks.add(&change.block);
             }
         }
-        let places = shown.clone().map(|change| change.new).collect();
+        let places = shown.clone().map(|change| change.sentence.1).collect();
         let changes = shown.map(|change| CarriedChange::Shown { section: change.section.clone(), html: change.html.clone() });
-        Carried { thread, revision: self.revision, changes: changes.chain(missing).collect(), blocks, places }
+        Carried { thread, revision: self.texts.revision, changes: changes.chain(missing).collect(), blocks, places }
     }
 }
