@@ -6,7 +6,7 @@
 use crate::budget::Budget;
 use crate::graph::distinct;
 use crate::property::Property;
-use crate::{Dependency, Element, Model};
+use crate::{ComponentKind, Dependency, Element, Model};
 
 mod links;
 mod processes;
@@ -220,6 +220,13 @@ impl<'a> FaultGraph<'a> {
             NodeSubject::Active(component) => self.replicas[component].zones.first().is_some_and(|zone| zone_is_down[*zone]),
             NodeSubject::Standby(_) | NodeSubject::Takeover(_) => false,
         }
+    }
+
+    /// Returns the databases that a component cannot do without.
+    pub fn databases_of(&self, component: usize) -> Vec<usize> {
+        let calls = self.outgoing[component].iter().filter(|call| self.links[**call] == Link::Call);
+        let holds_data = |to: &usize| self.model.components[*to].kind == ComponentKind::Database;
+        calls.flat_map(|call| &self.model.dependencies[*call].to).copied().filter(holds_data).collect()
     }
 
     /// Returns 1 for each node that these components and zones take down directly, and 0 for the others.

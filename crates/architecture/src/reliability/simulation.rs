@@ -15,6 +15,8 @@ pub struct Simulation {
     pub outcome: FailureOutcome,
     /// For each flow, sentences that give the cause, or the fallbacks in use.
     pub explanations: Vec<Vec<String>>,
+    /// For each flow, whether it does without a cache that is declared `when-empty overload`.
+    pub overloaded: Vec<bool>,
     /// If exactly one zone is off, what happens if it is only cut off from the others.
     pub partition: Option<String>,
     /// Whether the model was too large to follow the failure to its end.
@@ -36,8 +38,13 @@ impl Simulation {
             FlowHealth::Stopped => vec![describe_cause(&graph, flow, Role::Required, &off)],
         };
         let explanations = outcome.flows.iter().enumerate().map(explain).collect();
+        let is_overloaded = |(flow, health): (usize, &FlowHealth)| {
+            let missing = || graph.done_without(flow, &graph.down_in(flow, Role::Later, &lost));
+            *health == FlowHealth::Degraded && missing().into_iter().any(|call| overloads(model, &model.dependencies[call]))
+        };
+        let overloaded = outcome.flows.iter().enumerate().map(is_overloaded).collect();
         let partition = if let [Element::Zone(zone)] = off[..] { describe_partition(&graph, zone, &outcome) } else { None };
-        Self { off, outcome, explanations, partition, is_incomplete: graph.is_incomplete() }
+        Self { off, outcome, explanations, overloaded, partition, is_incomplete: graph.is_incomplete() }
     }
 
     /// Returns what is off and the components' health, for the diagram of [`Model::submodel`].
@@ -49,7 +56,8 @@ impl Simulation {
         };
         let outcome =
             FailureOutcome { components: components.iter().map(|one| self.outcome.components[*one]).collect(), flows: Vec::new() };
-        Self { off: self.off.iter().filter_map(moved).collect(), outcome, explanations: Vec::new(), partition: None, ..*self }
+        let off = self.off.iter().filter_map(moved).collect();
+        Self { off, outcome, explanations: Vec::new(), overloaded: Vec::new(), partition: None, ..*self }
     }
 
     /// Lists what is switched off, for a sentence.
@@ -65,7 +73,9 @@ fn describe_degradation(graph: &DependencyGraph, flow: usize, lost: &[u64]) -> V
         let dependency = &model.dependencies[dependency];
         let (name, without) = (model.components[dependency.from].title(), list_components(model, &dependency.to));
         match dependency.notes.word(Property::Fallback).filter(|plan| *plan != "none") {
+            Some(plan) if overloads(model, dependency) => format!("{} “{name}” falls back: {plan}.", describe_overload(graph, dependency)),
             Some(plan) => format!("“{name}” continues without {without}: {plan}."),
+            None if overloads(model, dependency) => describe_overload(graph, dependency),
             None if model.components[dependency.to[0]].kind == ComponentKind::Cache => format!("“{name}” is slower without {without}."),
             None if dependency.mode == DependencyMode::Send => format!("“{name}” cannot send to {without}, but does not wait for it."),
             None => format!("“{name}” cannot reach {without}, which lies behind a fallback."),
@@ -78,6 +88,19 @@ fn describe_degradation(graph: &DependencyGraph, flow: usize, lost: &[u64]) -> V
         return vec![format!("It continues without {}.", list_components(model, &steps))];
     }
     explanation
+}
+
+/// Returns whether the text says that the stores behind a dependency's cache cannot carry its load.
+fn overloads(model: &Model, dependency: &Dependency) -> bool {
+    dependency.to.iter().any(|cache| model.components[*cache].notes.word(Property::WhenEmpty) == Some("overload"))
+}
+
+fn describe_overload(graph: &DependencyGraph, call: &Dependency) -> String {
+    let (faults, model) = (&graph.faults, graph.faults.model);
+    let sources: Vec<usize> = call.to.iter().flat_map(|cache| &faults.sources[*cache]).copied().collect();
+    let stores = distinct(if sources.is_empty() { faults.databases_of(call.from) } else { sources });
+    let named = if stores.is_empty() { "what stands behind it".into() } else { list_components(model, &stores) };
+    format!("Without {}, the load is too much for {named}, so the flow may stop.", list_components(model, &call.to))
 }
 
 /// Names what is lost, and the shortest way to it from the flow's first step.
@@ -184,6 +207,24 @@ flow \"Look\" web -> psp";
         let simulation = Simulation::run(&model, &["psp", "other"]);
         assert_eq!(simulation.explanations[0], ["“orders” continues without “psp” and “other”: queue the charge."]);
         assert_eq!(simulation.describe_off(&model), "“psp” and “other”");
+    }
+
+    #[test]
+    fn a_lost_cache_does_what_its_line_declares() {
+        const OVERLOAD: &str = "Without “recent”, the load is too much for “products”, so the flow may stop.";
+        for (cache, call, is_overloaded, explanation) in [
+            ("", "", false, "“web” is slower without “recent”.".to_owned()),
+            ("when-empty slower", "", false, "“web” is slower without “recent”.".into()),
+            ("when-empty overload", "", true, OVERLOAD.into()),
+            ("when-empty overload from archive", "", true, OVERLOAD.replace("products", "archive")),
+            ("when-empty overload", "fallback \"no search\"", true, format!("{OVERLOAD} “web” falls back: no search.")),
+        ] {
+            let parts = "service web\ndatabase products\ndatabase archive\nweb -> products\nflow \"Browse\" web -> products";
+            let model = parse_model(&format!("```architecture\n{parts}\ncache recent {cache}\nweb -> recent {call}")).model;
+            let simulation = Simulation::run(&model, &["recent"]);
+            assert_eq!((simulation.overloaded[0], simulation.explanations[0].join(" ")), (is_overloaded, explanation), "{cache} {call}");
+            assert!(!Simulation::run(&model, &["recent", "products"]).overloaded[0], "the flow stops");
+        }
     }
 
     #[test]

@@ -49,16 +49,9 @@ const EMPTY: Choices = &[("Yes, it is only slower", "when-empty slower"), ("No",
 const OVERLOAD: Choices =
     &[("A limit for each caller", "on-overload limit"), ("It scales to that load", "on-overload scale"), ("Nothing", "on-overload fail")];
 
-/// Returns the databases that a component cannot do without.
-fn stores_behind(input: &RuleInput, component: usize) -> Vec<usize> {
-    let calls = input.faults().outgoing[component].iter().filter(|call| input.faults().links[**call] == Link::Call);
-    let holds_data = |to: &usize| input.model.components[*to].kind == ComponentKind::Database;
-    calls.flat_map(|call| &input.model.dependencies[*call].to).copied().filter(holds_data).collect()
-}
-
 fn hidden_load(input: &RuleInput, findings: &mut Findings) {
     let model = input.model;
-    let stores: Vec<Vec<usize>> = (0..model.components.len()).map(|one| distinct(stores_behind(input, one))).collect();
+    let stores: Vec<Vec<usize>> = (0..model.components.len()).map(|one| distinct(input.faults().databases_of(one))).collect();
     let mut behind = vec![Vec::new(); model.components.len()];
     for (number, call) in model.dependencies.iter().enumerate() {
         if input.faults().links[number] == Link::OptionalCall && !call.notes.is_set(Property::Fallback) {
@@ -92,7 +85,7 @@ fn storms(input: &RuleInput, findings: &mut Findings) {
     let is_guarded = |one: usize| matches!(model.components[one].notes.word(Property::OnOverload), Some("limit" | "scale"));
     let is_shared = |store: &usize| model.is_ours(*store) && !is_guarded(*store) && !input.components[*store].stops.is_empty();
     let strained: Vec<Option<usize>> =
-        (0..model.components.len()).map(|one| stores_behind(input, one).into_iter().find(is_shared)).collect();
+        (0..model.components.len()).map(|one| input.faults().databases_of(one).into_iter().find(is_shared)).collect();
     for (number, dependency) in model.dependencies.iter().enumerate() {
         let (from, to) = (&model.components[dependency.from], list_components(model, &dependency.to));
         let store = strained[dependency.to[0]].filter(|_| from.kind == ComponentKind::Queue);

@@ -58,6 +58,7 @@ fn others(model: &Model, simulation: &Simulation, state: ComponentHealth) -> Opt
 pub fn describe_health(model: &Model, simulation: &Simulation, flow: usize) -> (EntryStatus, &'static str) {
     match simulation.outcome.flows[flow] {
         FlowHealth::Works => (EntryStatus::Good, "continues"),
+        FlowHealth::Degraded if simulation.overloaded[flow] => (EntryStatus::Bad, "is overloaded"),
         FlowHealth::Degraded => (EntryStatus::Doubtful, "degrades"),
         FlowHealth::Delayed => (EntryStatus::Doubtful, describe_delay(model, flow, &simulation.off)),
         FlowHealth::Stopped => (EntryStatus::Bad, "stops"),

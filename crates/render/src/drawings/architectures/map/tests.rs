@@ -114,6 +114,14 @@ fn a_failure_is_rehearsed_across_designs() {
 }
 
 #[test]
+fn a_rehearsal_says_that_an_empty_cache_overloads_its_store() {
+    let shop = "service web\ncache recent when-empty overload\ndatabase products\nweb -> recent\nflow \"Browse\" web -> products";
+    let map = team_models(&[shop], &[]).map(&MapQuery { without: "recent".into(), ..search("") }).unwrap();
+    let says = "Browse [1] It is overloaded. Without “recent”, the load is too much for “products”, so the flow may stop.";
+    assert_eq!(rows(&map, "Affected flows"), [says]);
+}
+
+#[test]
 fn systems_are_named_and_framed_and_share_a_diagram_if_they_are_connected() {
     let shop = "system Shop\nservice web\ndatabase ledger see D-2\nqueue bus see Events\nweb -> ledger\nweb ~> bus";
     let models = team_models(&[shop, "system Books\ndatabase ledger", "service web", "system SHOP\nservice cart"], &[]);
