@@ -24,7 +24,7 @@ operations! {
     ListDecisionRows {
         /// A team's slug. Without it, all of the caller's teams.
         team: Option<String>,
-        /// Words that a decision's title, summary, number or author must all have.
+        /// Words that must all be in a decision's title, summary, number or author, or in the reason for its design's end.
         #[serde(default)]
         search: String,
         status: Option<DecisionFilter>,

@@ -41,4 +41,13 @@ pub enum TextPlace {
     Decision(i32),
     /// Why the proposal with this number was rejected or deferred.
     Refusal(i32),
+    /// Why the design was superseded or withdrawn.
+    End,
+}
+
+impl TextPlace {
+    /// Returns whether it has words about the design, and not the design's own.
+    pub fn is_decision(self) -> bool {
+        matches!(self, Self::Decision(_) | Self::Refusal(_) | Self::End)
+    }
 }

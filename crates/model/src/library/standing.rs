@@ -137,7 +137,16 @@ impl Standing {
 
     /// Puts the notice before words of the design, so that they cannot pass for current ones.
     pub fn introduce(&self, words: &str) -> String {
-        match self.notice() {
+        self.introduce_by(self.notice(), words)
+    }
+
+    /// Does the same, and gives the reason too.
+    pub fn introduce_with_reason(&self, words: &str) -> String {
+        self.introduce_by(self.notice_with_reason(), words)
+    }
+
+    fn introduce_by(&self, notice: Option<String>, words: &str) -> String {
+        match notice {
             None => words.to_owned(),
             Some(notice) if words.is_empty() => notice,
             Some(notice) if self.version == 0 => format!("{notice} {words}"),

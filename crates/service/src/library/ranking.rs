@@ -1,8 +1,8 @@
 //! Ranked search, the search for every word (`every_word`), and the earlier decisions that resemble a proposal. All read one index.
 //!
 //! The table `search_postings` says how often each stem is in each design, comment and review summary. A design counts as its title (five
-//! times), its accepted text, the other lines of its unmerged proposals, and its decisions. Triggers queue what changes. A background task
-//! indexes the queue and every design without an entry, so an upgrade or a restore needs no extra step.
+//! times), its accepted text, the other lines of its unmerged proposals, its decisions, and why it was ended. Triggers queue what changes.
+//! A background task indexes the queue and every design without an entry, so an upgrade or a restore needs no extra step.
 //!
 //! 1. All frequencies, limits and corrections come only from the designs that the caller can read (`shelf`).
 //! 2. A search first indexes a few of the designs that are still queued (`catch_up`).

@@ -10,7 +10,14 @@ with listed as materialized (
                     else (select name from accounts where id = proposals.created_by) end,
                 case when log.is_imported and designs.imported_at is not null
                     then (select first_sentence from search_texts where design = designs.id)
-                    else left(coalesce(log.summary, log.why), 2000) end
+                    else left(coalesce(log.summary, log.why), 2000) end,
+                case when designs.state in ('superseded', 'withdrawn') and log.version = designs.version then (
+                    select case when detail ->> 'state' = designs.state then detail ->> 'reason' end
+                    from history
+                    where design = designs.id and verb = 'became'
+                    order by history.at desc, history.id desc
+                    limit 1
+                ) end
             )
             from proposals
             join teams on teams.id = designs.team

@@ -101,7 +101,7 @@ pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignE
         room = room.saturating_sub(stored.len());
         let is_amendment = matches!((&texts[..], place), ([IndexedText { place: TextPlace::Accepted, .. }], TextPlace::Proposal(_)));
         let all_lines = is_amendment.then(|| store(&lines, &HashSet::new()));
-        if !matches!(place, TextPlace::Decision(_) | TextPlace::Refusal(_)) {
+        if !place.is_decision() {
             opening = opening.or_else(|| find_opening(&lines));
             seen.extend(lines.drain(..).map(|line| line.text));
         }
@@ -120,7 +120,7 @@ pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignE
 
 /// Reads the accepted text or, without one, the first of the proposals.
 fn first_sentence(sources: &[(TextPlace, String)]) -> String {
-    let text = sources.iter().find(|(place, _)| !matches!(place, TextPlace::Decision(_) | TextPlace::Refusal(_)));
+    let text = sources.iter().find(|(place, _)| !place.is_decision());
     let sentence = text.and_then(|(_, text)| render::first_sentence(&text[..text.floor_char_boundary(MAX_START_BYTES)]));
     truncate_quote(&sentence.unwrap_or_default(), MAX_SENTENCE_CHARS)
 }

@@ -6,6 +6,7 @@ use model::ids::DesignId;
 use model::proposal::FIRST_PROPOSAL;
 use rooms::log::{self, LogError};
 use sqlx::PgConnection;
+use time::OffsetDateTime;
 
 use super::entry;
 use crate::blocking::run_cpu;
@@ -43,7 +44,7 @@ impl Service {
         let Some(source) = source.filter(|_| matches!(claim, Claim::Remarks | Claim::Everything)) else { return Ok(claim) };
         if claim == Claim::Everything {
             let title = source.title.clone();
-            let texts = read_texts(&mut change.tx, &source).await?;
+            let texts = read_texts(&mut change.tx, &source, change.at).await?;
             let length = texts.iter().map(|(_, text)| text.len()).sum();
             let entry = run_cpu(length, move || entry::of_design(&title, &texts)).await?;
             db::ranking::upsert_design(&mut change.tx, &source, &entry).await?;
@@ -59,8 +60,8 @@ impl Service {
     }
 }
 
-/// Returns a design's texts as Markdown: the accepted text, its proposals with the newest open one first, and then its decisions.
-async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<(TextPlace, String)>> {
+/// Returns a design's texts as Markdown: the accepted text, its proposals with the newest open one first, its decisions, and why it was ended.
+async fn read_texts(db: &mut PgConnection, design: &DesignSource, now: OffsetDateTime) -> Result<Vec<(TextPlace, String)>> {
     let accepted = db::versions::find_latest(&mut *db, design.id).await?;
     let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();
     for proposal in db::ranking::list_proposals(&mut *db, design.id, MAX_PROPOSALS).await? {
@@ -72,10 +73,12 @@ async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<
             texts.push((place, proposal.title));
         }
     }
-    for decision in db::ranking::list_decisions(db, design.id).await? {
+    for decision in db::ranking::list_decisions(&mut *db, design.id).await? {
         let words = mask(&decision.words, "", &decision.erased_names);
         texts.push((decision.version.map_or(TextPlace::Refusal(decision.proposal), TextPlace::Decision), words));
     }
+    let end = db::designs::find_standing(db, design.id, None, now).await?.and_then(|standing| standing.end);
+    texts.extend(end.filter(|end| !end.reason.is_empty()).map(|end| (TextPlace::End, end.reason)));
     Ok(texts)
 }
 

@@ -49,9 +49,18 @@ impl RowWriter<'_> {
             score,
         };
         match &reading.subject {
+            Subject::Design { title, passage: Some(reason), .. } if self.explains(reason, title, &row.design.standing) => {
+                let hit = self.passage_hit(&row.link, reason);
+                render::escape::content(&mut row.detail_html, &row.design.standing.notice().unwrap_or_default());
+                row.detail_html.extend([" ", &hit.snippet]);
+                row.title_html = title.to_html();
+                row.design.hits.push(hit);
+            }
             Subject::Design { title, passage, accepted } => {
-                self.describe_design(&mut row, title, passage.as_ref(), &line.opening);
-                let current = passage.as_ref().filter(|passage| !matches!(passage.place, TextPlace::Decision(_))).or(accepted.as_deref());
+                // The reason for the end is not among the words that held until then.
+                let passage = passage.as_ref().filter(|passage| passage.place != TextPlace::End).or(accepted.as_deref());
+                self.describe_design(&mut row, title, passage, &line.opening);
+                let current = passage.filter(|passage| !matches!(passage.place, TextPlace::Decision(_))).or(accepted.as_deref());
                 self.show_what_holds(&mut row, title, current);
                 row.detail_html = introduce(&row.design.standing, &row.detail_html);
             }
@@ -65,6 +74,12 @@ impl RowWriter<'_> {
             }
         }
         row
+    }
+
+    /// Returns whether a passage is the reason for the design's end, and has words that the title lacks.
+    fn explains(&self, passage: &Passage, title: &Marked, standing: &Standing) -> bool {
+        let adds_words = title.found.and(passage.line.found).weight(self.weights) > title.found.weight(self.weights);
+        passage.place == TextPlace::End && standing.end.is_some() && adds_words
     }
 
     /// Shows the decision or an imported design's first sentence, unless the passage has far more of the words and so explains the result.
@@ -137,8 +152,8 @@ impl RowWriter<'_> {
             TextPlace::Proposal(number) | TextPlace::ClosedProposal(number) => {
                 (HitKind::Text, format!("{design}/proposals/{number}/read?text=live{}", fragment(&excerpt)))
             }
-            // The design's page leads with its decisions and its standing risks.
-            TextPlace::Decision(_) => (HitKind::Decision, design.to_owned()),
+            // The design's page leads with its end, its decisions and its standing risks.
+            TextPlace::Decision(_) | TextPlace::End => (HitKind::Decision, design.to_owned()),
             TextPlace::Refusal(number) => (HitKind::Decision, proposal_address(design, number)),
         };
         SearchHit { kind, snippet: excerpt.to_html(), link }

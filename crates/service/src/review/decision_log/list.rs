@@ -88,6 +88,8 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
         Some(_) if is_earlier(decision) => {
             standing.notice().map_or_else(|| words.clone(), |notice| format!("{notice} Earlier decision: {words}"))
         }
+        // The search may have found it by the reason for its end.
+        Some(_) if !filter.is_empty() => standing.introduce_with_reason(&words),
         Some(_) => standing.introduce(&words),
     };
     let risks = u32::try_from(accepted_risks(&decision.open, &decision.outcomes).len()).unwrap_or(u32::MAX);

@@ -55,6 +55,7 @@ fn in_decision(address: &str, text: &IndexedText, terms: &SearchTerms) -> Option
     let link = match text.place {
         TextPlace::Decision(version) => format!("{address}/decisions/{version}"),
         TextPlace::Refusal(number) => proposal_address(address, number),
+        TextPlace::End => address.to_owned(),
         TextPlace::Accepted | TextPlace::Proposal(_) | TextPlace::ClosedProposal(_) => return None,
     };
     in_lines(HitKind::Decision, link, &read_lines(&text.lines).collect::<Vec<_>>(), terms)

@@ -1,7 +1,9 @@
 //! Ending a design: who is told, what pauses, and where a search leads.
 
+use api::decision_log::ListDecisionRows;
 use api::designs::{BrowseDesigns, ChangeDesignState, CreateProposal, FindDesigns};
 use api::proposals::{GetProposal, MergeProposal};
+use api::search::SearchTeams;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
 use model::listing::{ListQuery, StatusFilter};
@@ -97,6 +99,46 @@ async fn a_search_leads_with_the_newest_successor_unless_it_names_a_design_or_a_
     assert!(standing(&world, &world.vi).await.standing.end.unwrap().successor.unwrap().has_ended);
     let offered = world.service.call(&world.ada, FindDesigns { team: SLUG.into(), like: "ledger".into(), in_effect: true }).await.unwrap();
     assert_eq!(offered.iter().map(|card| card.number).collect::<Vec<_>>(), [4, 3]);
+}
+
+#[testkit::test]
+async fn a_search_finds_the_reason_for_an_end_until_the_design_is_reinstated(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, "We never retry.").await;
+    let found = async |words: &str| {
+        let search = SearchTeams { teams: vec![SLUG.into()], query: words.into(), exact: true };
+        let ranked = world.service.call(&world.vi, search).await.unwrap().items.into_iter().map(|row| row.detail_html);
+        let decided = world.service.call(&world.vi, ListDecisionRows { search: words.into(), ..Default::default() }).await.unwrap();
+        ranked.chain(decided.page.items.into_iter().map(|row| row.summary_html)).collect::<Vec<_>>()
+    };
+    assert_eq!(found("vendor").await, [""; 0]);
+
+    set_state(&world, 1, DesignState::Withdrawn, None, "The vendor left the ledger market.").await;
+    let notice = standing(&world, &world.vi).await.standing.notice().unwrap();
+    let reason = format!("{notice} The <mark>vendor</mark> left the ledger market.");
+    assert_eq!(found("vendor").await, [reason.clone(), format!("{reason} Until then: We never retry.")]);
+    assert!(found("\"vendor left\"").await[0].starts_with(&format!("{notice} The <mark>vendor")));
+    assert_eq!(found("ledger").await[0], format!("{notice} Until then: We never retry."), "the title has the word");
+
+    set_state(&world, 1, DesignState::Accepted, None, "The vendor is back.").await;
+    assert_eq!(found("vendor").await, [""; 0]);
+}
+
+#[testkit::test(own_database)]
+async fn the_upgrade_indexes_the_reasons_of_earlier_ends(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, "We never retry.").await;
+    let found = async || {
+        let search = SearchTeams { teams: vec![SLUG.into()], query: "vendor".into(), exact: true };
+        world.service.call(&world.vi, search).await.unwrap().items.len()
+    };
+    testkit::locks::run_without_deadlock(&world.db, "drop trigger designs_ended_ranking on designs").await;
+    world.service.run_due_jobs().await.unwrap();
+    assert_eq!(found().await, 0);
+    set_state(&world, 1, DesignState::Withdrawn, None, "The vendor left.").await;
+    assert_eq!(found().await, 0);
+    sqlx::raw_sql(include_str!("../../../../../../migrations/0102_ended_reasons.sql")).execute(&world.db).await.unwrap();
+    assert_eq!(found().await, 1);
 }
 
 #[testkit::test]
