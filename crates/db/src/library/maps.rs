@@ -37,6 +37,42 @@ pub async fn list_accepted(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Resul
         .collect())
 }
 
+/// A design that a `see` may name, although it no longer holds or never did.
+pub struct EndedDesignRow {
+    pub id: DesignId,
+    pub number: i32,
+    pub title: String,
+    pub version: i32,
+    /// See [`AcceptedDesign::tag`]. `None` if it has no accepted text that describes an architecture.
+    pub tag: Option<i64>,
+}
+
+/// Lists a team's designs that are superseded, withdrawn, rejected, deferred, moved or archived, ordered by number.
+pub async fn list_ended(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Vec<EndedDesignRow>> {
+    let rows = sqlx::query!(
+        r#"
+        select designs.id, designs.number, designs.title, designs.version, hashtextextended(versions.content_hash::text, 0) as "tag?"
+        from designs
+        left join versions on versions.design = designs.id and versions.number = designs.version
+            and versions.text ~ '[`~]{3}[[:space:]]*architecture'
+        where designs.team = $1 and not designs.restricted and (
+            designs.archived_at is not null or designs.state in ('superseded', 'withdrawn')
+            or designs.version = 0 and (
+                select bool_and(state = 'closed') and bool_or(closed_as is not null) from proposals where design = designs.id
+            )
+        )
+        order by designs.number
+        "#,
+        team.0,
+    )
+    .fetch_all(db)
+    .await?;
+    Ok(rows
+        .into_iter()
+        .map(|row| EndedDesignRow { id: DesignId(row.id), number: row.number, title: row.title, version: row.version, tag: row.tag })
+        .collect())
+}
+
 /// An open proposal and the position of its latest saved text.
 pub struct OpenProposalRow {
     pub id: ProposalId,

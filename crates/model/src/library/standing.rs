@@ -135,6 +135,17 @@ impl Standing {
         self.notice().map(|notice| format!("{notice} {reason}").trim_end().to_owned())
     }
 
+    /// Returns the notice, or else that the design was rejected or deferred before its first merge: "Rejected on 2 July 2027."
+    pub fn ending(&self) -> Option<String> {
+        let closed = self.words.as_ref().and_then(|words| words.when.as_ref());
+        self.notice().or_else(|| Some(format!("{}{}.", self.closed_as?.label(), say_on(closed))))
+    }
+
+    /// Returns the ending with the reason that was given.
+    pub fn ending_with_reason(&self) -> Option<String> {
+        self.notice_with_reason().or_else(|| Some(format!("{} {}", self.ending()?, self.dated_words()).trim_end().to_owned()))
+    }
+
     /// Puts the notice before words of the design, so that they cannot pass for current ones.
     pub fn introduce(&self, words: &str) -> String {
         self.introduce_by(self.notice(), words)

@@ -20,6 +20,7 @@ use crate::people::account_limits::Cost;
 use crate::{Handle, Result, Service};
 
 mod cache;
+mod ended;
 
 pub(crate) use cache::ModelCache;
 
@@ -28,7 +29,8 @@ impl Handle<GetMap> for Service {
     async fn handle(&self, caller: &Caller, GetMap { team, query }: GetMap) -> Result<Option<MapView>> {
         let id = self.authorize_team(caller, &team, Permission::Read).await?.team;
         self.charge(caller, Cost::Analysis)?;
-        let models = TeamModels { team, accepted: self.accepted_models(id).await?, open: self.open_models(id).await? };
+        let models = TeamModels::new(team, self.accepted_models(id).await?, self.open_models(id).await?);
+        let models = self.with_successors(id, models).await?;
         let length = models.accepted.iter().map(|design| text_length(&design.model)).sum();
         run_cpu(length, move || models.map(&query)).await
     }
@@ -37,19 +39,21 @@ impl Handle<GetMap> for Service {
 #[async_trait]
 impl Handle<ListMap> for Service {
     async fn handle(&self, caller: &Caller, ListMap { team }: ListMap) -> Result<TeamMap> {
-        let team = self.authorize_team(caller, &team, Permission::Read).await?.team;
+        let id = self.authorize_team(caller, &team, Permission::Read).await?.team;
         self.charge(caller, Cost::Analysis)?;
-        let accepted = self.accepted_models(team).await?;
-        run_cpu(accepted.iter().map(|design| text_length(&design.model)).sum(), move || list_elements(&accepted)).await
+        let models = self.with_successors(id, TeamModels::new(team, self.accepted_models(id).await?, Vec::new())).await?;
+        run_cpu(models.accepted.iter().map(|design| text_length(&design.model)).sum(), move || list_elements(&models)).await
     }
 }
 
-fn list_elements(accepted: &[DesignModel]) -> TeamMap {
+fn list_elements(models: &TeamModels) -> TeamMap {
+    let accepted = &models.accepted;
     let JoinedModel { model, component_sources, .. } = JoinedModel::new(accepted.iter().map(DesignModel::as_design).collect(), &[]);
     let name = |component: &usize| model.components[*component].name.clone();
     let components = model.components.iter().zip(component_sources).map(|(component, sources)| MapComponent {
         name: component.name.clone(),
         kind: component.kind.as_str().into(),
+        notice: models.notice(&sources),
         designs: sources.into_iter().map(|(design, _)| accepted[design].number).collect(),
     });
     let dependencies =
@@ -61,15 +65,20 @@ impl Service {
     /// Returns what a change to a proposal's text does to the flows of the team's other designs. The caller has checked access.
     pub(crate) async fn effects_on_other_systems(&self, proposal: ProposalId, from: String, to: String) -> Result<Vec<FailureChange>> {
         let info = self.proposal_info(proposal).await?;
-        let (own, others): (Vec<_>, Vec<_>) = self.accepted_models(info.team).await?.into_iter().partition(|one| one.design == info.design);
-        if others.iter().all(|other| other.model.flows.is_empty()) {
+        let accepted = self.accepted_models(info.team).await?;
+        if accepted.iter().all(|one| one.design == info.design || one.model.flows.is_empty()) {
             return Ok(Vec::new());
         }
-        run_cpu(from.len() + to.len() + others.iter().map(|other| text_length(&other.model)).sum::<usize>(), move || {
-            let others: Vec<_> = others.iter().map(DesignModel::as_design).collect();
+        let length = from.len() + to.len() + accepted.iter().map(|one| text_length(&one.model)).sum::<usize>();
+        let [before, after] = run_cpu(from.len() + to.len(), move || [from, to].map(|text| Arc::new(parse_model(&text).model))).await?;
+        let change = ProposalModels { before, after, ..ProposalModels::default() };
+        let models = self.with_successors(info.team, TeamModels::new(String::new(), accepted, vec![change])).await?;
+        run_cpu(length, move || {
+            let (own, others): (Vec<_>, Vec<_>) = models.accepted.iter().partition(|one| one.design == info.design);
+            let others: Vec<_> = others.into_iter().map(DesignModel::as_design).collect();
             // A design is on the map under its number only once it is accepted.
             let id = own.first().map_or("this design", |own| &own.id);
-            effects_on_others(&others, id, &parse_model(&from).model, &parse_model(&to).model)
+            effects_on_others(&others, id, &models.open[0].before, &models.open[0].after)
         })
         .await
     }

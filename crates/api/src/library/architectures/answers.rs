@@ -29,6 +29,9 @@ pub struct MapComponent {
     pub kind: String,
     /// The numbers of the designs that describe it.
     pub designs: Vec<i32>,
+    /// Set if its `see` names a design that has ended, and no successor describes it.
+    #[serde(default)]
+    pub notice: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -8,6 +8,8 @@ use architecture::joined::{Design, JoinedModel};
 use architecture::loss::{ComponentHealth, DependencyGraph, Impact};
 use architecture::simulation::Simulation;
 use architecture::{Element, Model};
+pub use ended::EndedDesign;
+use ended::EndedReference;
 use model::ids::DesignId;
 use model::map::{MapList, MapQuery, MapRow, MapView};
 use model::sentence::join_with_others;
@@ -17,6 +19,7 @@ use super::simulation::TOO_LARGE;
 use crate::extracts::search::fold::fold;
 
 mod component;
+mod ended;
 mod namesakes;
 mod proposals;
 mod rehearsal;
@@ -29,6 +32,7 @@ const MAX_ROWS: usize = 20;
 /// Names per sentence.
 const MAX_NAMES: usize = 3;
 
+#[derive(Clone)]
 pub struct DesignModel {
     pub design: DesignId,
     /// The name by which other designs refer to it: `D-12`.
@@ -38,6 +42,7 @@ pub struct DesignModel {
     pub model: Arc<Model>,
 }
 
+#[derive(Default)]
 pub struct ProposalModels {
     pub design: i32,
     pub number: i32,
@@ -55,6 +60,8 @@ pub struct TeamModels {
     /// Ordered by number.
     pub accepted: Vec<DesignModel>,
     pub open: Vec<ProposalModels>,
+    /// What [`Self::follow_successors`] has redirected.
+    references: Vec<EndedReference>,
 }
 
 /// The joined models, with the state of the page.
@@ -74,6 +81,10 @@ impl DesignModel {
 }
 
 impl TeamModels {
+    pub fn new(team: String, accepted: Vec<DesignModel>, open: Vec<ProposalModels>) -> Self {
+        Self { team, accepted, open, references: Vec::new() }
+    }
+
     /// Returns the map for a search by a component's name or a part of it, or `None` if there are no components.
     pub fn map(&self, query: &MapQuery) -> Option<MapView> {
         let joined = self.join(self.accepted.iter().map(DesignModel::as_design).collect(), query);
@@ -88,6 +99,7 @@ impl TeamModels {
         let selected = if let [only] = matches[..] { (!search.is_empty()).then_some(only) } else { None };
         let mut view = selected.map_or_else(|| map.overview(search, matches.clone()), |only| map.component_map(only));
         map.add_rehearsal(&mut view, selected);
+        map.add_ended(&mut view, &matches);
         map.add_namesakes(&mut view, &matches);
         view.lists.extend(search.is_empty().then(|| map.list_systems()).flatten());
         Some(view)

@@ -14,6 +14,8 @@ use service::DesignImport;
 use sqlx::PgPool;
 use testkit::world::{SLUG, World};
 
+mod ended;
+
 const SHOP: &str = "# Shop\n\n```architecture\nservice web\nservice orders see Books\nweb -> orders https\n```\n";
 const BOOKS: &str = "# Books\n\n```architecture\nsystem Books\nservice orders\ndatabase ledger backup daily\norders -> ledger sql\n```\n";
 

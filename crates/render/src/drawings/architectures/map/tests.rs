@@ -25,7 +25,8 @@ fn team_models(accepted: &[&str], open: &[(i32, &str)]) -> TeamModels {
         before: before(*design),
         after: model(block),
     });
-    TeamModels { team: "payments".into(), open: open.collect(), accepted }
+    let open = open.collect();
+    TeamModels::new("payments".into(), accepted, open)
 }
 
 fn search(component: &str) -> MapQuery {
