@@ -144,9 +144,10 @@ fn risk(RiskItem { words, by, at, retired, .. }: &RiskItem, detail: Detail) -> S
     detail.said(&format!("Accepted on {}{by}", at.date()), words) + &retired.as_ref().map_or_default(end)
 }
 
-fn follow_up(FollowUpItem { words, person, due, overdue, done, .. }: &FollowUpItem, detail: Detail) -> String {
+fn follow_up(FollowUpItem { words, person, due, overdue, paused, done, .. }: &FollowUpItem, detail: Detail) -> String {
     let state = match (done, overdue) {
         (true, _) => "done",
+        _ if *paused => "paused",
         (false, true) => "overdue",
         (false, false) => "open",
     };

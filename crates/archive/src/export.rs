@@ -7,10 +7,12 @@ use model::file_path::{self, FileKind};
 use model::picture::{PictureMap, PictureName};
 
 mod folder;
+mod note;
 mod record;
 pub(crate) mod relink;
 
 pub use folder::Folder;
+pub use note::with_note;
 pub use record::{IndexLine, Record, decision, decision_path, index};
 pub use relink::separate_pictures;
 

@@ -62,6 +62,10 @@ pub fn describe(path: &str, file: &str) -> Facts {
     {
         (facts.status, facts.successor) = (Some(quote(words)), targets(words).into_iter().next());
     }
+    // An export's note is newer than any status in the text.
+    if let Some(status) = source::note::status(file) {
+        (facts.status, facts.other_statuses) = (Some(quote(status)), Vec::new());
+    }
     let has_pictures = text.contains("![") || text.contains("src");
     Facts {
         text_hash,

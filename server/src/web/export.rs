@@ -49,10 +49,8 @@ async fn export_design(
 ) -> Result<Response, Problem> {
     let caller = &context.caller_for(Some(Topic::Team(team.clone()))).await?;
     let design = service.call(caller, GetDesign { team: team.clone(), number }).await?;
-    let text = match design.proposals.first().filter(|_| design.version == 0) {
-        Some(first) => service.export_proposal(caller, first.id, query.as_imported()).await?,
-        None => service.export_accepted(caller, &team, number, query.as_imported()).await?,
-    };
+    let draft = design.proposals.first().filter(|_| design.version == 0).map(|first| first.id);
+    let text = service.download_text(caller, (&team, number), draft, query.as_imported()).await?;
     Ok(download(&format!("D-{number}.md"), text))
 }
 
@@ -64,13 +62,13 @@ async fn export_live(
 ) -> Result<Response, Problem> {
     let caller = &context.caller_for(Some(Topic::Team(team.clone()))).await?;
     let page = service.call(caller, GetProposal { team: team.clone(), design: number, number: proposal }).await?;
-    let text = service.export_proposal(caller, page.id, query.as_imported()).await?;
+    let text = service.download_text(caller, (&team, number), Some(page.id), query.as_imported()).await?;
     let name = if proposal == 1 { format!("D-{number}.md") } else { format!("D-{number} P-{proposal}.md") };
     Ok(download(&name, text))
 }
 
 /// Builds a download. The name is built from numbers only, so it needs no escaping.
-fn download(name: &str, text: Vec<u8>) -> Response {
+fn download(name: &str, text: String) -> Response {
     let headers =
         [(CONTENT_TYPE, "text/markdown; charset=utf-8".to_owned()), (CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))];
     (headers, text).into_response()

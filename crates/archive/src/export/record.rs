@@ -117,7 +117,7 @@ pub fn index(lines: &[IndexLine], root: &str) -> String {
 }
 
 /// Keeps people's words from being read as Markdown, and on one line.
-fn escape(words: &str) -> String {
+pub(super) fn escape(words: &str) -> String {
     let mut out = String::new();
     for (index, letter) in words.split_whitespace().collect::<Vec<_>>().join(" ").chars().enumerate() {
         if r"\`*_[]<>&|~$#".contains(letter) || (index == 0 && "-+=".contains(letter)) {

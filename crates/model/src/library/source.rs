@@ -3,13 +3,15 @@
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+pub mod note;
+
 /// The maximum size of an imported file: ten times the longest design document that we know of.
 pub const MAX_BYTES: usize = 5 * 1024 * 1024;
 
 /// An imported file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportedFile {
-    /// The text without a byte order mark and with LF line endings.
+    /// The text with LF line endings, and without a byte order mark or an export's [`note`].
     pub text: String,
     pub form: FileFormat,
 }
@@ -75,7 +77,7 @@ pub fn parse(bytes: &[u8]) -> Result<ImportedFile, ImportError> {
     }
     let all = decode_utf8(bytes)?;
     let body = all.strip_prefix('\u{feff}').unwrap_or(all);
-    let (text, endings) = to_lf(body);
+    let (text, endings) = to_lf(&note::remove(body));
     if let Some(offset) = text.find('\0') {
         return Err(nul_at(&text[..offset]));
     }

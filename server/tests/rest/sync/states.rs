@@ -70,3 +70,32 @@ async fn superseded_by_passes_both_ways(db: PgPool) {
     assert!(!laptop.0.path().join("docs/SUPERSEDED.md").exists());
     assert_eq!((repository.git(&["status", "--porcelain"]).as_str(), repository.numbers().await), ("", json!([1, 2])));
 }
+
+#[testkit::test(slow)]
+async fn an_exports_note_passes_through_every_command_without_becoming_text(db: PgPool) {
+    let repository = Repository::new(db).await;
+    let Repository { world, laptop, .. } = &repository;
+    let set = async |state| {
+        let step = api::designs::ChangeDesignState { team: "payments".into(), number: 1, state, successor: None, reason: "So.".into() };
+        world.server.service.call(&repository.owner.caller(), step).await.unwrap();
+    };
+    set(DesignState::Withdrawn).await;
+    laptop.run(0, &["export", "payments", ".out"]).await;
+    let file = laptop.read(&format!(".out/{FILE}"));
+    assert!(file.contains("\n> **Withdrawn on ") && file.ends_with(TEXT), "{file}");
+    let download = repository.owner.browser.get("/teams/payments/designs/1/export").await;
+    assert_eq!(download.text, file);
+
+    repository.commit("cy", FILE, &file);
+    repository.sync(0).await;
+    repository.import("docs").await;
+    for command in ["pull", "push"] {
+        laptop.run(0, &[command, FILE]).await;
+    }
+    assert_eq!((repository.sync(0).await.as_str(), repository.proposals(1).await, laptop.read(FILE)), (QUIET, 1, file.clone()));
+
+    set(DesignState::Accepted).await;
+    laptop.write(FILE, file.replace("twice", "once"));
+    laptop.run(0, &["push", FILE]).await;
+    assert_eq!(world.text(&world.newest(1).await).await, TEXT.replace("twice", "once"));
+}

@@ -259,12 +259,15 @@ pub struct FollowUpItem {
     /// A date such as `2027-01-31`.
     pub due: String,
     pub overdue: bool,
+    /// Whether it is not done and its design has ended. It is then never overdue.
+    #[serde(default)]
+    pub paused: bool,
     pub done: bool,
 }
 
 impl From<FollowUp> for FollowUpItem {
-    fn from(FollowUp { thread, words, person, due, overdue, done, .. }: FollowUp) -> Self {
-        Self { thread: thread.0, words, person: person.map(PersonRef::from), due, overdue, done }
+    fn from(FollowUp { thread, words, person, due, overdue, paused, done, .. }: FollowUp) -> Self {
+        Self { thread: thread.0, words, person: person.map(PersonRef::from), due, overdue, paused, done }
     }
 }
 

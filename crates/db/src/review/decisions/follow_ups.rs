@@ -115,8 +115,9 @@ pub async fn list_follow_ups(
         r#"
         select threads.id, proposals.number, coalesce(threads.follow_up, '') as "words!", threads.due as "due!",
             threads.resolved_at is not null as "done!", threads.due < ($3::timestamptz at time zone usable_zone(teams.time_zone))::date as "past!",
-            accounts.id as "person?", accounts.name as "person_name?"
+            designs.state in ('superseded', 'withdrawn') as "has_ended!", accounts.id as "person?", accounts.name as "person_name?"
         from threads
+        join designs on designs.id = threads.design
         join proposals on proposals.id = threads.origin
         join teams on teams.id = threads.team
         left join members on members.team = threads.team and members.account = threads.assignee
@@ -139,7 +140,8 @@ pub async fn list_follow_ups(
         words: row.words,
         person: row.person.map(|id| person(Some(id), row.person_name)),
         due: row.due.to_string(),
-        overdue: row.past && !row.done,
+        overdue: row.past && !row.done && !row.has_ended,
+        paused: row.has_ended && !row.done,
         done: row.done,
     });
     Ok(follow_ups.collect())

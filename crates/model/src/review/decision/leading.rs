@@ -19,6 +19,8 @@ pub struct FollowUp {
     /// As `2027-01-31`.
     pub due: String,
     pub overdue: bool,
+    /// Whether it is not done and its design has ended. It is then never overdue.
+    pub paused: bool,
     pub done: bool,
 }
 

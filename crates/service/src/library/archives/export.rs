@@ -6,10 +6,12 @@ use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use db::sources::InventoryRow;
 use model::account::Caller;
+use model::decision::FollowUp;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
 use model::revision::ComparisonSide;
 use model::role::Permission;
+use model::standing::Standing;
 
 use crate::access::Grant;
 use crate::input::keyset;
@@ -42,6 +44,32 @@ impl Handle<ExportFiles> for Service {
 }
 
 impl Service {
+    /// Returns the Markdown download of one of a design's proposals, or else of its accepted text.
+    pub async fn download_text(
+        &self,
+        caller: &Caller,
+        (team, number): (&str, i32),
+        proposal: Option<ProposalId>,
+        as_imported: bool,
+    ) -> Result<String> {
+        let (_, design) = self.authorize_design(caller, team, number, Permission::Read).await?;
+        let bytes = match proposal {
+            Some(proposal) => self.export_proposal(caller, proposal, as_imported).await?,
+            None => self.export_accepted(caller, team, number, as_imported).await?,
+        };
+        let (standing, follow_ups) = self.load_exported_standing(design).await?;
+        let text = String::from_utf8(bytes).map_err(|error| Error::internal(&error))?;
+        Ok(export::with_note(text, as_imported, &standing, &follow_ups))
+    }
+
+    /// Also returns the follow-ups, if the design has ended. An export leaves Quorum, so it names no restricted successor.
+    async fn load_exported_standing(&self, design: DesignId) -> Result<(Standing, Vec<FollowUp>)> {
+        let standing = db::designs::find_standing(&self.db, design, None, self.clock.now()).await?;
+        let standing = standing.ok_or_else(|| Error::not_found("design"))?;
+        let follow_ups = if standing.end.is_some() { self.load_follow_ups(design, None).await? } else { Vec::new() };
+        Ok((standing, follow_ups))
+    }
+
     async fn export_designs(&self, grant: Grant, only: Option<i32>, first: i32) -> Result<ExportedFiles> {
         let numbers = first.max(only.unwrap_or(first))..=only.unwrap_or(i32::MAX);
         let mut page = ExportedFiles { next: Some("/".into()), ..ExportedFiles::default() };
@@ -60,10 +88,9 @@ impl Service {
         let (design, path) = (DesignId(row.id), path_of(&row));
         let side = if row.version > 0 { ComparisonSide::Version(row.version) } else { ComparisonSide::Live };
         let side = self.load_shown_side(ProposalId(row.newest_proposal), side).await?;
-        add_text(files, &path, &file_format(row.format)?.restore(&side.markdown), &side.pictures);
-        // An export leaves Quorum, so it names no restricted successor.
-        let standing =
-            db::designs::find_standing(&self.db, design, None, self.clock.now()).await?.ok_or_else(|| Error::not_found("design"))?;
+        let (standing, follow_ups) = self.load_exported_standing(design).await?;
+        let text = export::with_note(file_format(row.format)?.restore(&side.markdown), row.path.is_some(), &standing, &follow_ups);
+        add_text(files, &path, &text, &side.pictures);
         for &version in standing.versions.iter().filter(|version| **version <= row.version) {
             let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
             self.anonymise_deleted(&mut decision).await?;

@@ -117,7 +117,7 @@ impl Service {
     }
 
     /// With a `version`, it leaves out what is done and belongs to another.
-    pub(super) async fn load_follow_ups(&self, design: DesignId, version: Option<i32>) -> sqlx::Result<Vec<FollowUp>> {
+    pub(crate) async fn load_follow_ups(&self, design: DesignId, version: Option<i32>) -> sqlx::Result<Vec<FollowUp>> {
         let now = self.clock.now();
         let mut follow_ups = db::decisions::list_follow_ups(&self.db, design, version, now, MAX_OPEN_THREADS).await?;
         let wordless: Vec<ThreadId> = follow_ups.iter().filter(|one| one.words.is_empty()).map(|one| one.thread).collect();

@@ -22,6 +22,7 @@ use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 mod built;
 mod corrections;
 mod ending;
+mod exports;
 mod lives;
 mod reminders;
 mod summaries;

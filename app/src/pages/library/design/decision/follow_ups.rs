@@ -43,7 +43,7 @@ fn editor(follow_up: FollowUp, changed: Callback<()>) -> (AnyView, AnyView) {
 fn item(link: String, follow_up: FollowUp, (can_tick, changed): (bool, Option<Callback<()>>), unfolded: RwSignal<bool>) -> AnyView {
     let editing = changed.filter(|_| !follow_up.done).map(|changed| editor(follow_up.clone(), changed));
     let (button, dialog) = editing.unzip();
-    let FollowUp { thread, words, person, due, overdue, done: was_done, .. } = follow_up;
+    let FollowUp { thread, words, person, due, overdue, paused, done: was_done, .. } = follow_up;
     let (tick, done) = (Call::<ResolveThread>::new(), RwSignal::new(was_done));
     Effect::new(move |_| {
         if matches!(tick.value().get(), Some(Ok(()))) {
@@ -67,7 +67,11 @@ fn item(link: String, follow_up: FollowUp, (can_tick, changed): (bool, Option<Ca
         view! { <span class="decision-mark"><Icon name=icon/></span> }.into_any()
     };
     let who = person.map_or_else(|| "Nobody".to_owned(), |person| person.name);
-    let when = format!("by {}{}", say_stored_date(&due), if overdue { " · overdue" } else { "" });
+    let when = match (paused, overdue) {
+        (true, _) => format!("paused, planned for {}", say_stored_date(&due)),
+        (_, true) => format!("by {} · overdue", say_stored_date(&due)),
+        _ => format!("by {}", say_stored_date(&due)),
+    };
     view! {
         <li class:done=move || done.get() class:overdue=overdue hidden=move || was_done && done.get() && !unfolded.get()>
             {mark}
