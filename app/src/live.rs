@@ -22,6 +22,8 @@ pub enum PageHint {
     Proposal { id: Uuid },
     /// A proposal's threads or the user's draft comments. `id` is the proposal's.
     Threads { id: Uuid },
+    /// The user's own draft comments. It follows a [`Self::Threads`].
+    Drafts,
     /// A team's list of designs.
     Designs { team: Uuid },
     /// The user's turns.
@@ -41,9 +43,9 @@ struct HintFields {
 }
 
 impl PageHint {
-    fn decode(json: &str) -> Option<Self> {
+    fn decode(json: &str) -> Option<Vec<Self>> {
         let HintFields { noun, id, team } = serde_json::from_slice(json.as_bytes()).ok()?;
-        Some(match noun.as_str() {
+        let hint = match noun.as_str() {
             "proposal" => Self::Proposal { id: id? },
             "threads" | "drafts" => Self::Threads { id: id? },
             "designs" => Self::Designs { team: team? },
@@ -51,7 +53,8 @@ impl PageHint {
             "access" => Self::Access,
             "all" => Self::All,
             _ => return None,
-        })
+        };
+        Some([hint].into_iter().chain((noun == "drafts").then_some(Self::Drafts)).collect())
     }
 }
 
@@ -60,7 +63,7 @@ pub fn on_hint(handler: impl Fn(PageHint) + Clone + 'static) {
     Effect::new(move || {
         let handler = handler.clone();
         let callback = Closure::new(move |json: String| {
-            if let Some(hint) = PageHint::decode(&json) {
+            for hint in PageHint::decode(&json).unwrap_or_default() {
                 handler(hint);
             }
         });

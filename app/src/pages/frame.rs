@@ -17,6 +17,7 @@ use leptos_router::hooks::use_location;
 use leptos_router::location::Url;
 use model::account::{Me, Membership};
 use model::error::AppError;
+use model::home::say_count;
 use model::ids::ProposalId;
 
 pub use self::design_name::DesignName;
@@ -54,6 +55,18 @@ impl Session {
         }
     }
 
+    /// Takes the proposals under Needs you from an open Home, so that the number beside it is never another.
+    pub fn set_needs(self, mut needs: Vec<ProposalId>) {
+        needs.sort_unstable();
+        if let Some(me) = self.known().filter(|me| me.needs != needs) {
+            self.me.set(Some(Ok(Some(Me { waiting: needs.len().try_into().unwrap_or(u32::MAX), needs, ..me }))));
+        }
+    }
+
+    fn known(self) -> Option<Me> {
+        self.me.try_get_untracked()??.ok()?
+    }
+
     /// Leaves a proposal's page the time to fetch the turns with its own request.
     fn on_new_turns(self) {
         self.has_new_turns.set_value(true);
@@ -76,7 +89,7 @@ impl Session {
     }
 }
 
-/// The number of proposals that wait for the user, shown in every page title.
+/// The number of rows under Needs you, shown in every page title.
 ///
 /// An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
 #[derive(Clone, Debug, Default)]
@@ -87,7 +100,7 @@ impl TurnCount {
     pub fn title(&self, page: &str) -> String {
         match self.0.get() {
             0 => format!("{page} · Quorum"),
-            waiting => format!("({waiting}) {page} · Quorum"),
+            waiting => format!("({}) {page} · Quorum", say_count(waiting)),
         }
     }
 }
@@ -106,7 +119,8 @@ pub fn Frame() -> impl IntoView {
     provide_context(SignOutState::new(session));
     let waiting = expect_context::<TurnCount>();
     on_hint(move |hint| match hint {
-        PageHint::Inbox => session.on_new_turns(),
+        PageHint::Inbox | PageHint::Drafts => session.on_new_turns(),
+        PageHint::Proposal { id } if session.known().is_some_and(|me| me.needs.contains(&ProposalId(id))) => session.on_new_turns(),
         PageHint::Access | PageHint::All => session.refetch(),
         _ => {}
     });

@@ -46,6 +46,8 @@ pub struct BrowserRequest {
     config: Arc<WebConfig>,
     /// For the response to an operation.
     cookies: Mutex<Vec<HeaderValue>>,
+    /// The frame and the page within it both ask who the caller is.
+    pub(super) me: tokio::sync::OnceCell<model::account::Me>,
 }
 
 /// The client's IP address, for handlers that need no session.
@@ -70,7 +72,8 @@ pub async fn attach(State(state): State<AppState>, mut request: Request, next: N
                 turns::take(&state.service, request.extensions(), caller.account).await;
             }
             let (service, config, cookies) = (state.service, state.config, Mutex::default());
-            let context = BrowserRequest { caller, acting, client, untrusted_proxy, theme, session, service, config, cookies };
+            let me = tokio::sync::OnceCell::new();
+            let context = BrowserRequest { caller, acting, client, untrusted_proxy, theme, session, service, config, cookies, me };
             request.extensions_mut().insert(Arc::new(context));
             next.run(request).await
         }

@@ -7,6 +7,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos_router::hooks::use_location;
 use model::account::{Me, Membership, Person, RecentDesign};
 use model::bridge::options::DeviceUser;
+use model::home::say_count;
 use model::ids::AccountId;
 use model::invisible::spell_out;
 use model::sample::Sample;
@@ -143,7 +144,7 @@ fn SearchButton() -> impl IntoView {
 
 #[component]
 fn TurnBadge(waiting: u32) -> impl IntoView {
-    view! { <span class="count">{waiting} <span class="aside">" waiting for you"</span></span> }
+    view! { <span class="count">{say_count(waiting)} <span class="aside">" waiting for you"</span></span> }
 }
 
 /// Shows nothing without links.

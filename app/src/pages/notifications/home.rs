@@ -23,7 +23,7 @@ use self::sample_link::SampleLink;
 use crate::backend;
 use crate::components::{EmptyState, Refetchable, ResourceView, Rows, page_resource};
 use crate::live::{PageHint, on_hint};
-use crate::pages::frame::PageFrame;
+use crate::pages::frame::{PageFrame, Session};
 use crate::pages::library::new_design::{NewDesign, NewDesignDialog};
 
 /// Changes to designs, and to proposals without a row, are collected for this long, because every open Home hears of all of a team's.
@@ -49,6 +49,9 @@ pub fn HomeRoute() -> impl IntoView {
 fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
     let home = Refetchable::new(first, move || backend::call(GetHome { all_teams, rows }));
     keep_current(home);
+    let session = expect_context::<Session>();
+    let needs = |home: &Home| home.rows.iter().filter(|row| row.section == Section::NeedsYou).map(|row| row.proposal).collect();
+    Effect::new(move || session.set_needs(home.with(needs)));
     let last_done: LastDone = RwSignal::new(None);
     let ask = Memo::new(move |_| home.with(|home| (!home.has_team).then(|| home.ask.clone())));
     let more = format!("/?{}rows={}", if all_teams { "teams=all&" } else { "" }, rows.max(FIRST_ROWS).saturating_mul(2));
@@ -83,7 +86,7 @@ fn keep_current(home: Refetchable<Home>) {
     on_hint(move |hint| match hint {
         PageHint::Proposal { id } if !home.with_untracked(|home| home.rows.iter().any(|row| row.proposal.0 == id)) => refetch_soon(),
         PageHint::Designs { .. } => refetch_soon(),
-        PageHint::Inbox | PageHint::Proposal { .. } | PageHint::Access | PageHint::All => home.refetch(),
+        PageHint::Inbox | PageHint::Drafts | PageHint::Proposal { .. } | PageHint::Access | PageHint::All => home.refetch(),
         PageHint::Threads { .. } => {}
     });
 }

@@ -6,10 +6,12 @@ mod connections;
 mod owner;
 mod rows;
 mod sidebar;
+mod turns;
 
 pub use actions::{dismiss_turns, mark_nudged, restore_turns};
 pub use choose::{Scope, list_decided, list_needing, list_open, list_open_in_teams};
 pub use connections::list_broken_connections;
 pub use owner::find_absent_owner;
-pub use rows::{FollowUp, ProposalRow, load_rows};
-pub use sidebar::{count_needing, list_operators, list_recent};
+pub use rows::{ProposalRow, load_rows};
+pub use sidebar::{list_operators, list_recent};
+pub use turns::{FollowUp, TurnRow, load_turns};

@@ -113,9 +113,20 @@ pub async fn mark_done(db: &mut Writer, filter: DoneFilter, at: OffsetDateTime) 
     Ok(accounts.into_iter().map(AccountId).collect())
 }
 
-/// Lists the accounts that have an open entry about these proposals.
+/// Lists the accounts that these proposals may need: those with an open entry, the writers of a draft, and those with unsent comments.
 pub async fn list_affected_accounts(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Result<Vec<AccountId>> {
     let ids: Vec<Uuid> = proposals.iter().map(|proposal| proposal.0).collect();
-    let accounts = sqlx::query_scalar!("select distinct account from inbox where proposal = any($1) and done_at is null", &ids);
+    let accounts = sqlx::query_scalar!(
+        r#"
+        select account as "account!" from (
+            select account from inbox where proposal = any($1) and done_at is null
+            union select created_by from proposals where id = any($1) and state = 'draft'
+            union select account from contributions join proposals on proposals.id = document where document = any($1) and state = 'draft'
+            union select account from drafts where proposal = any($1)
+        ) as affected
+        where account is not null
+        "#,
+        &ids,
+    );
     Ok(accounts.fetch_all(db).await?.into_iter().map(AccountId).collect())
 }

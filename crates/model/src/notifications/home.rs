@@ -15,6 +15,11 @@ pub const FIRST_ROWS: u32 = 20;
 /// The most that "Show more" leads to. Beyond it, the team's list has filters and a search.
 pub const MAX_ROWS: u32 = 640;
 
+/// Returns the number of rows under Needs you for a badge. Nothing counts the rows that only "Show more" brings.
+pub fn say_count(rows: u32) -> String {
+    if rows > FIRST_ROWS { format!("{FIRST_ROWS}+") } else { rows.to_string() }
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Home {
     /// In display order.

@@ -71,8 +71,10 @@ pub struct Me {
     pub is_server_closed: bool,
     /// Their own teams and then the open ones, each sorted by name.
     pub teams: Vec<Membership>,
-    /// The number of proposals in which it is their turn or they have a follow-up, shown in the page title.
+    /// The number of rows under Needs you on their Home, shown in the sidebar and the page title.
     pub waiting: u32,
+    /// The proposals of those rows, ordered by id. A change to one of them may change the number.
+    pub needs: Vec<crate::ids::ProposalId>,
     /// The designs in which they acted last.
     pub recent: Vec<RecentDesign>,
     /// The sample team, if they loaded it.

@@ -65,7 +65,7 @@ impl<By> Change<By> {
         Ok(())
     }
 
-    /// Refreshes the inboxes that list these proposals, which hide their entries while they are closed or archived.
+    /// Refreshes the inboxes that list these proposals, because they were opened, closed, paused or archived, or are no longer so.
     pub async fn refresh_inboxes(&mut self, proposals: &[ProposalId]) -> Result<()> {
         let changed = db::inbox::list_affected_accounts(&mut *self.tx, proposals).await?;
         self.inboxes_changed(changed);

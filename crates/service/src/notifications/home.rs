@@ -6,21 +6,20 @@ use std::collections::{HashMap, HashSet};
 use api::home::{GetHome, SetTurnDone};
 use async_trait::async_trait;
 use bus::Hint;
-use db::home::Scope;
-use db::inbox::InboxPosition;
 use db::locks::TeamLock;
 use model::account::{Caller, Membership};
 use model::home::{FIRST_ROWS, Home, HomeRow, MAX_ROWS, Section};
 use model::ids::ProposalId;
-use model::next_step::{STUCK_AFTER, StepFacts};
+use model::next_step::STUCK_AFTER;
 use model::role::Permission;
 use uuid::Uuid;
 
+use self::needs::Involvement;
 use self::row::Listed;
 use crate::access::require_scope;
-use crate::review::next_steps::Progress;
 use crate::{Handle, Result, Service};
 
+mod needs;
 mod nudge;
 mod owner;
 mod row;
@@ -36,26 +35,20 @@ impl Handle<GetHome> for Service {
     async fn handle(&self, caller: &Caller, GetHome { all_teams, rows }: GetHome) -> Result<Home> {
         let mut teams = db::accounts::list_memberships(&self.db, caller.account).await?;
         let has_team = teams.iter().any(|team| team.is_member);
-        teams.retain(|team| {
-            team.is_member && team.state == model::team_life::TeamState::Active && caller.token.is_none_or(|token| token.team == team.team)
-        });
+        teams.retain(|team| needs::is_on_home(caller, team));
         if teams.is_empty() {
             let ask = if has_team { Vec::new() } else { db::home::list_operators(&self.db).await? };
             return Ok(Home { has_team, ask, ..Home::default() });
         }
         let (limit, now) = (rows.clamp(FIRST_ROWS, MAX_ROWS), self.clock.now());
         let ids: Vec<Uuid> = teams.iter().map(|team| team.team.0).collect();
-        // One more than asked for, to know whether there are more.
-        let scope = Scope { account: caller.account, teams: &ids, limit: i64::from(limit) + 1 };
-        let (needing, (open, more_open), decided) = tokio::try_join!(
-            db::home::list_needing(&self.db, scope),
-            db::home::list_open(&self.db, scope, now - STUCK_AFTER, now),
-            db::home::list_decided(&self.db, scope, DECIDED_ROWS, now - ENDED_FOR),
-        )?;
+        let scope = needs::scope(caller, &ids, limit);
+        let ((own, more_own), decided) =
+            tokio::try_join!(self.choose_own(scope), db::home::list_decided(&self.db, scope, DECIDED_ROWS, now - ENDED_FOR))?;
         let (others, more_others) =
             if all_teams { db::home::list_open_in_teams(&self.db, scope, now - STUCK_AFTER, now).await? } else { Default::default() };
-        let more = limit < MAX_ROWS && (more_open || more_others || needing.len() > limit as usize);
-        let mut chosen = [needing, open, others, decided].concat();
+        let more = limit < MAX_ROWS && (more_own || more_others);
+        let mut chosen = [own, others, decided].concat();
         chosen.sort_unstable();
         chosen.dedup();
         let mut rows = self.home_rows(caller, &teams, &chosen).await?;
@@ -79,28 +72,30 @@ impl Service {
 
     async fn home_rows(&self, caller: &Caller, teams: &[Membership], proposals: &[ProposalId]) -> Result<Vec<HomeRow>> {
         let now = self.clock.now();
-        let (rows, progress) =
-            tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.progress(proposals, caller.account));
-        let (rows, mut progress) = (once_for_an_ended_design(rows?), progress?);
-        let positions: Vec<InboxPosition> = rows.iter().filter_map(|row| Some(InboxPosition { id: row.turn?, at: row.turn_at? })).collect();
-        let mut entries: HashMap<Uuid, _> =
-            db::inbox::load_entries(&self.db, &positions).await?.into_iter().map(|entry| (entry.id.0, entry)).collect();
+        let (rows, involvements) =
+            tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.load_involvements(caller, proposals));
+        let mut involvements = involvements?;
+        let rows = once_for_an_ended_design(rows?, &involvements);
         let describe = |row: db::home::ProposalRow| {
             let team = teams.iter().find(|team| team.team.0 == row.team)?;
-            let Progress { status, facts } = progress.remove(&ProposalId(row.id))?;
-            let facts = facts.map(|facts| facts.seen_by(caller));
-            let turn = row.turn.and_then(|id| entries.remove(&id));
-            Some(Listed { row, status, next: facts.as_ref().map(StepFacts::next_step), facts, team, now }.describe(turn))
+            let involvement = involvements.remove(&ProposalId(row.id))?;
+            let needs_viewer = involvement.needs_viewer();
+            let Involvement { status, facts, next, turns, turn } = involvement;
+            Some(Listed { row, status, facts, next, turns, needs_viewer, team, now }.describe(turn))
         };
         Ok(rows.into_iter().filter_map(describe).collect())
     }
 }
 
 /// All rows of an ended design would say the same, so only that of its newest merge stays, and those with a turn.
-fn once_for_an_ended_design(mut rows: Vec<db::home::ProposalRow>) -> Vec<db::home::ProposalRow> {
+fn once_for_an_ended_design(
+    mut rows: Vec<db::home::ProposalRow>,
+    involvements: &HashMap<ProposalId, Involvement>,
+) -> Vec<db::home::ProposalRow> {
     rows.sort_by_key(|row| Reverse(row.version));
     let mut seen = HashSet::new();
-    rows.retain(|row| row.standing.end.is_none() || seen.insert((row.team, row.design)) || row.turn.is_some());
+    let has_turn = |id| involvements.get(&ProposalId(id)).is_some_and(|one| one.turn.is_some());
+    rows.retain(|row| row.standing.end.is_none() || seen.insert((row.team, row.design)) || has_turn(row.id));
     rows
 }
 

@@ -82,7 +82,7 @@ impl Service {
 
     pub async fn get_me(&self, caller: &Caller) -> Result<Me> {
         let teams = db::accounts::list_memberships(&self.db, caller.account).await?;
-        let waiting = db::home::count_needing(&self.db, caller.account).await?;
+        let needs = self.list_needs(caller, &teams).await?;
         // A token is limited to one team.
         let recent = if caller.token.is_none() { db::home::list_recent(&self.db, caller.account).await? } else { Vec::new() };
         let sample = self.find_sample(caller, None).await?;
@@ -93,7 +93,8 @@ impl Service {
             operator: caller.operator,
             is_server_closed: self.is_closed().await?,
             teams,
-            waiting: waiting.try_into().unwrap_or(u32::MAX),
+            waiting: needs.len().try_into().unwrap_or(u32::MAX),
+            needs,
             recent,
             sample,
         })

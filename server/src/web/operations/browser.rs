@@ -26,7 +26,7 @@ pub(super) trait HandleInBrowser<O: Operation> {
 impl HandleInBrowser<GetMe> for BrowserRequest {
     async fn handle(&self, _: GetMe) -> Result<Option<Me>> {
         let Some(caller) = &self.caller else { return Ok(None) };
-        let me = self.service.get_me(caller).await?;
+        let me = self.me.get_or_try_init(|| self.service.get_me(caller)).await?.clone();
         let sample = if self.acting.is_some() { self.service.find_sample(caller, self.acting).await? } else { me.sample };
         Ok(Some(Me { sample, ..me }))
     }

@@ -762,8 +762,10 @@ export type Me = {
   is_server_closed: boolean;
   /** Their own teams and then the open ones, each sorted by name. */
   teams: Array<Membership>;
-  /** The number of proposals in which it is their turn or they have a follow-up, shown in the page title. */
+  /** The number of rows under Needs you on their Home, shown in the sidebar and the page title. */
   waiting: number;
+  /** The proposals of those rows, ordered by id. A change to one of them may change the number. */
+  needs: Array<ProposalId>;
   /** The designs in which they acted last. */
   recent: Array<RecentDesign>;
   /** The sample team, if they loaded it. */

@@ -39,6 +39,7 @@ fn refresh(ctx: &ProposalPageContext, board: Board, session: Session) {
     spawn_local(async move {
         let mut answer = backend::call(request).await;
         match answer.as_mut().ok().and_then(|answer| answer.me.take()) {
+            Some(me) if matches!(&known_me, Some(Ok(Some(known))) if *known == me) => {}
             // Another request may have brought a newer sidebar meanwhile.
             Some(me) if session.me.try_get_untracked() == Some(known_me) => session.me.set(Some(Ok(Some(me)))),
             _ if wants_me => session.refetch(),

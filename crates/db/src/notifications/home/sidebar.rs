@@ -6,18 +6,6 @@ use sqlx::PgExecutor;
 
 use crate::decode::person;
 
-/// Counts the proposals in which it is the account's turn, or in which it has a follow-up.
-pub async fn count_needing(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Result<i64> {
-    let count = sqlx::query_scalar!(
-        r#"
-        select count(*) as "count!"
-        from (select proposal from turns where account = $1 union select proposal from open_follow_ups where account = $1) as needing
-        "#,
-        account.0,
-    );
-    count.fetch_one(db).await
-}
-
 /// Lists the four designs in which the account acted last. Restricted ones are left out, because devices keep copies of pages.
 pub async fn list_recent(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Result<Vec<RecentDesign>> {
     sqlx::query_as!(

@@ -176,6 +176,7 @@ impl Service {
         let checkpoint = Checkpoint { document: proposal, seq: FIRST_SEQ, began: at, ended: at, authors: vec![owner], text: text.clone() };
         db::checkpoints::insert_permanent(&mut *change.tx, &checkpoint, CheckpointReason::First).await?;
         change.broadcast(Hint::Designs { team });
+        change.refresh_inboxes(&[proposal]).await?;
         change.commit().await?;
 
         let source = IndexSource { team, title, version: 0, open: Some(proposal) };

@@ -126,6 +126,7 @@ impl Change {
         let number = db::designs::next_proposal_number(&mut self.tx, design, at).await?;
         db::proposals::insert(&mut self.tx, db::proposals::NewProposal { id, design, number, title, why, base, by: opener, at }).await?;
         log::create(&mut self.tx, id, self.by.team, start, at).await?;
+        self.refresh_inboxes(&[id]).await?;
         Ok((id, number))
     }
 

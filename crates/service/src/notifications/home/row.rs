@@ -1,11 +1,11 @@
 //! Puts a proposal into its section of Home, and writes its row. Pure.
 
-use db::home::ProposalRow;
+use db::home::{ProposalRow, TurnRow};
 use db::inbox::InboxRow;
 use model::account::Membership;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
-use model::inbox::{InboxReason, QuestionTurn};
+use model::inbox::InboxReason;
 use model::next_step::{NextStep, STUCK_AFTER, Step, StepFacts};
 use model::role::Permission;
 use model::sentence::{say_day, truncate_quote};
@@ -14,6 +14,7 @@ use model::status::Status;
 use time::{Date, Duration, OffsetDateTime};
 
 use super::ENDED_FOR;
+use super::needs::own_step;
 use super::nudge::NUDGE_PAUSE;
 use crate::notifications::inbox::entry_link;
 use crate::notifications::links::proposal_address;
@@ -29,6 +30,8 @@ pub(super) struct Listed<'a> {
     /// `None` unless it is open, like `next`.
     pub facts: Option<StepFacts>,
     pub next: Option<NextStep>,
+    pub turns: TurnRow,
+    pub needs_viewer: bool,
     pub team: &'a Membership,
     pub now: OffsetDateTime,
 }
@@ -38,13 +41,13 @@ impl Listed<'_> {
     pub fn describe(&self, turn: Option<InboxRow>) -> HomeRow {
         let mut row = self.plain_row();
         let nudge = self.nudge().filter(|_| row.section == Section::Stuck);
-        if row.section != Section::Ready && self.needs_viewer(turn.as_ref()) {
-            let action = (self.own_step() == Some(Step::Merge)).then_some(RowAction::Merge);
+        if self.needs_viewer {
+            let action = (own_step(self.next.as_ref()) == Some(Step::Merge)).then_some(RowAction::Merge);
             row = HomeRow { section: Section::NeedsYou, action, deadline: None, ..row };
         }
         if let Some(turn) = turn {
             self.add_turn(&mut row, turn);
-        } else if self.status == Status::Draft && self.own_step() == Some(Step::Send) {
+        } else if self.status == Status::Draft && own_step(self.next.as_ref()) == Some(Step::Send) {
             row.sentence = "Your draft".into();
         }
         self.add_follow_up(&mut row);
@@ -56,24 +59,6 @@ impl Listed<'_> {
         let may_nudge = self.team.role.may(Permission::Discuss) && self.facts.as_ref()?.turn_to_nudge().is_some();
         let is_paused = self.row.nudged_at.is_some_and(|at| self.now - at < NUDGE_PAUSE);
         may_nudge.then_some(if is_paused { RowAction::Nudged } else { RowAction::Nudge })
-    }
-
-    /// Waiting for the time for comments is nothing that anybody can do.
-    fn own_step(&self) -> Option<Step> {
-        self.next.as_ref().filter(|next| next.is_yours && next.step != Step::MergeLater).map(|next| next.step)
-    }
-
-    /// Returns whether the viewer has something to do. A step that they have marked as done counts only if nothing else would bring it up.
-    fn needs_viewer(&self, turn: Option<&InboxRow>) -> bool {
-        let asks = |turn: &InboxRow| {
-            turn.detail.question == Some(QuestionTurn::Asked)
-                || turn.detail.look
-                || matches!(turn.reason, InboxReason::AccessAsked | InboxReason::Recheck)
-        };
-        let is_unannounced = |facts: &StepFacts| facts.viewer.drafts > 0 || facts.authors.is_empty() || self.status == Status::Draft;
-        let has_step =
-            self.own_step().is_some_and(|step| turn.is_some() || step == Step::Merge || self.facts.as_ref().is_some_and(is_unannounced));
-        has_step || turn.is_some_and(asks) || self.row.follow_up.is_some()
     }
 
     /// Returns the row as somebody sees it from whom it needs nothing.
@@ -165,12 +150,12 @@ impl Listed<'_> {
         // The row is cut at its end, so the person's own words come first.
         let news = match reviews {
             // The sum has all reviews and points already.
-            Some(reviews) => reviews + &and_more(1 + usize::try_from(self.row.other_turns).unwrap_or_default()),
+            Some(reviews) => reviews + &and_more(1 + usize::try_from(self.turns.other_turns).unwrap_or_default()),
             None => format!(
                 "{}{note} {}{}",
                 turn.actor.name,
                 turn.detail.sentence(reason),
-                and_more(usize::try_from(self.row.turns).unwrap_or_default())
+                and_more(usize::try_from(self.turns.turns).unwrap_or_default())
             ),
         };
         let is_named = self.next.as_ref().is_some_and(|next| news::names_step(reason, next));
@@ -187,7 +172,7 @@ impl Listed<'_> {
         (row.turn, row.at, row.title) = (true, turn.at, turn.title);
         let Some(recheck) = &self.row.standing.recheck else { return };
         row.sentence =
-            format!("Does it still hold? {}{}", recheck.sentence(), and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+            format!("Does it still hold? {}{}", recheck.sentence(), and_more(usize::try_from(self.turns.turns).unwrap_or_default()));
         row.deadline = Some(self.deadline(self.row.today + Duration::days(recheck.days_left.into())));
     }
 
@@ -195,14 +180,14 @@ impl Listed<'_> {
     fn add_question(&self, row: &mut HomeRow, turn: InboxRow) {
         let words = turn.note.as_deref().map_or_default(|words| format!(": “{}”", quote(words)));
         let what = turn.detail.sentence(turn.reason);
-        row.sentence = format!("{} {what}{words}{}", turn.actor.name, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+        row.sentence = format!("{} {what}{words}{}", turn.actor.name, and_more(usize::try_from(self.turns.turns).unwrap_or_default()));
         row.link = entry_link(&turn);
         (row.turn, row.at, row.by, row.title) = (true, turn.at, turn.actor, turn.title);
         row.place.clone_from(&self.team.name);
     }
 
     fn add_follow_up(&self, row: &mut HomeRow) {
-        let Some((follow_up, due)) = self.row.follow_up.as_ref().zip(self.row.follow_up_due) else { return };
+        let Some((follow_up, due)) = self.turns.follow_up.as_ref().zip(self.turns.follow_up_due) else { return };
         let sentence = format!("Your follow-up: {}{}", quote(&follow_up.words), and_more(follow_up.count));
         row.deadline.get_or_insert_with(|| self.deadline(due));
         if row.turn {

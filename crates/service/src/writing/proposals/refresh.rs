@@ -4,7 +4,7 @@ use api::proposals::RefreshProposal;
 use api::reviews::GetReviewBoard;
 use api::threads::{DiffPoints, PlaceThreads};
 use async_trait::async_trait;
-use futures::future::{join, try_join};
+use futures::future::{join, try_join3};
 use model::account::Caller;
 use model::proposal::ProposalPage;
 use model::proposal::landing::round;
@@ -19,13 +19,13 @@ use crate::{Handle, Result, Service};
 impl Handle<RefreshProposal> for Service {
     async fn handle(&self, caller: &Caller, RefreshProposal { proposal, from, to, me }: RefreshProposal) -> Result<Refreshed> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
-        let (page, board) =
-            try_join(self.proposal_page(caller, grant.role, proposal), self.handle(caller, GetReviewBoard { proposal })).await?;
+        let me = async { if me { self.get_me(caller).await.map(Some) } else { Ok(None) } };
+        let (page, board, me) =
+            try_join3(self.proposal_page(caller, grant.role, proposal), self.handle(caller, GetReviewBoard { proposal }), me).await?;
         let discussion = match to {
             Some(to) => Some(self.discussion(caller, &page, from, to).await?),
             None => None,
         };
-        let me = if me { Some(self.get_me(caller).await?) } else { None };
         Ok(Refreshed { page, board, discussion, me })
     }
 }

@@ -3,8 +3,9 @@
 use api::designs::{CreateProposal, ListActiveDesigns, ListProposals};
 use api::hand_over::HandOver;
 use api::home::{GetHome, Nudge, SetTurnDone};
-use api::proposals::{GetProposal, MergeProposal, SendForReview};
+use api::proposals::{CloseProposal, GetProposal, MergeProposal, ReopenProposal, SendForReview};
 use api::threads::{Reply, ResolveThread};
+use bus::Hint;
 use model::account::Caller;
 use model::home::Section::{Decided, NeedsYou, Ready, Stuck, Waiting};
 use model::home::{Home, HomeRow, RowAction, Section, Urgency};
@@ -19,7 +20,10 @@ use testkit::world::{SLUG, World, conflict_code, service};
 use time::Duration;
 
 async fn home(world: &World, who: &Caller, all_teams: bool) -> Home {
-    world.service.call(who, GetHome { all_teams, rows: 0 }).await.unwrap()
+    let home = world.service.call(who, GetHome { all_teams, rows: 0 }).await.unwrap();
+    let needs = home.rows.iter().filter(|row| row.section == NeedsYou).count();
+    assert_eq!(counter(world, who).await as usize, needs, "the sidebar's number for {}: {:#?}", who.name, home.rows);
+    home
 }
 
 async fn only_row(world: &World, who: &Caller) -> HomeRow {
@@ -241,6 +245,25 @@ async fn an_owner_hears_of_a_change_under_its_own_title(db: PgPool) {
     world.review(&world.bo, change, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.cy, MergeProposal::new(change, 1)).await.unwrap();
     assert_eq!(world.your_turn(&world.ada).await, ["Cy merged a change to your design"]);
+    assert_eq!(counter(&world, &world.ada).await, 0, "news needs nobody");
+}
+
+#[testkit::test]
+async fn an_authors_pages_hear_of_a_draft_that_begins_to_need_them(db: PgPool) {
+    let world = World::new(db).await;
+    let mut hints = world.service.bus().subscribe();
+    let mut is_told =
+        || std::iter::from_fn(|| hints.try_recv().ok()).filter(|hint| *hint == Hint::Inbox { account: world.ada.account }).count() > 0;
+    let proposal = world.draft_proposal().await;
+    assert!(is_told());
+    assert_eq!(world.service.get_me(&world.ada).await.unwrap().needs, [proposal]);
+    world.service.call(&world.di, CloseProposal::new(proposal, "Later.")).await.unwrap();
+    world.end_turns(&world.ada).await;
+    assert_eq!(counter(&world, &world.ada).await, 0);
+    // Drops the hints so far.
+    is_told();
+    world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
+    assert_eq!((counter(&world, &world.ada).await, is_told()), (1, true));
 }
 
 #[testkit::test]

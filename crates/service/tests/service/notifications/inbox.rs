@@ -125,7 +125,7 @@ async fn entries_are_hidden_after_leaving_their_team(db: PgPool) {
     world.sent_proposal().await;
     sqlx::query("delete from members where account = $1").bind(world.bo.account.0).execute(&world.db).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
-    assert_eq!(db::home::count_needing(&world.db, world.bo.account).await.unwrap(), 0);
+    assert_eq!(world.service.get_me(&world.bo).await.unwrap().waiting, 0);
 }
 
 #[testkit::test]
@@ -179,7 +179,7 @@ async fn a_review_clears_the_reviewers_mention(db: PgPool) {
 async fn entries_are_hidden_while_a_proposal_is_closed_or_its_design_is_archived(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    let count = async || db::home::count_needing(&world.db, world.bo.account).await.unwrap();
+    let count = async || world.service.get_me(&world.bo).await.unwrap().waiting;
     world.service.call(&world.ada, CloseProposal::new(proposal, "Later.")).await.unwrap();
     assert_eq!((world.your_turn(&world.bo).await.len(), count().await), (0, 0));
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
@@ -205,7 +205,7 @@ async fn a_watcher_has_a_row_without_it_being_their_turn(db: PgPool) {
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(rows().await, [("Bo approved revision 1 · Waiting for Ada to merge it".into(), false)]);
-    assert_eq!(db::home::count_needing(&world.db, world.vi.account).await.unwrap(), 0);
+    assert_eq!(world.service.get_me(&world.vi).await.unwrap().waiting, 0);
     watch(false).await;
     assert_eq!(rows().await, []);
     assert!(matches!(world.service.call(&world.eve, SetWatching { proposal, watched: true }).await, Err(AppError::NotFound(_))));
@@ -242,7 +242,7 @@ async fn the_count_is_correct_under_concurrent_changes(db: PgPool) {
     for _ in 0..6 {
         threads.push(world.start_thread(&world.ada, proposal, "twice", Kind::Nit).await);
     }
-    let count = async || db::home::count_needing(&world.db, world.ada.account).await.unwrap();
+    let count = async || world.service.get_me(&world.ada).await.unwrap().waiting;
     let both = threads.iter().flat_map(|thread| [(&world.bo, *thread), (&world.cy, *thread)]);
     let replies =
         futures::future::join_all(both.map(|(who, thread)| world.service.call(who, Reply { id: None, thread, body: "Well.".into() })))
@@ -261,5 +261,5 @@ async fn the_count_is_correct_under_concurrent_changes(db: PgPool) {
     // If both tabs came first, the reply created a new entry. Otherwise nothing is left.
     let left = world.your_turn(&world.ada).await;
     assert!(left.is_empty() || left == ["Bo replied on “twice”"], "{left:?}");
-    assert_eq!(count().await, i64::try_from(left.len()).unwrap());
+    assert_eq!(count().await, 1, "her draft needs her, with or without news");
 }
