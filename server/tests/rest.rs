@@ -1,5 +1,6 @@
 //! End-to-end tests of the REST API: the main workflow, lists, exact bytes, and every error with its stable code.
 
+mod accepted_architecture;
 mod agents;
 mod archives;
 mod attachments;

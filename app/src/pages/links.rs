@@ -11,6 +11,11 @@ pub fn design_details(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}?details=open")
 }
 
+/// The architecture of a design's accepted text.
+pub fn architecture(team: &str, number: i32) -> String {
+    format!("/teams/{team}/designs/{number}/architecture")
+}
+
 pub fn history(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}/history")
 }

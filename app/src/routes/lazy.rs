@@ -10,7 +10,9 @@ use leptos::prelude::*;
 use leptos::wasm_split::wasm_split;
 use leptos_router::ChooseView;
 
-use super::proposal_parts::{preload_accepted_page, preload_architecture, preload_history_view, preload_review};
+use super::proposal_parts::{
+    preload_accepted_architecture, preload_accepted_page, preload_architecture, preload_history_view, preload_review,
+};
 use crate::backend::RequestContext;
 use crate::components::{Loaded, or_error};
 use crate::pages;
@@ -104,6 +106,7 @@ pub(crate) async fn preload_document() {
             "library" => drop(preload_accepted_page().await),
             "review" => drop(preload_review().await),
             "architecture" => drop(preload_architecture().await),
+            "accepted-architecture" => drop(preload_accepted_architecture().await),
             "history" => drop(preload_history_view().await),
             _ => {}
         }

@@ -12,7 +12,7 @@ use model::ids::ProposalId;
 use model::proposal::view::Reading;
 
 use crate::components::{Loaded, PassageCards, SharePanel};
-use crate::pages::library::design::{self, DraftDetails, PackedDesign};
+use crate::pages::library::design::{self, AcceptedArchitecture, DraftDetails, PackedDesign};
 use crate::pages::writing::proposal::architecture::ArchitectureView;
 use crate::pages::writing::proposal::bar::{ActionItems, ChangesSwitch, TextItems};
 use crate::pages::writing::proposal::close_dialog::CloseDialog;
@@ -28,6 +28,7 @@ use crate::pages::writing::proposal::side::Side;
 use crate::pages::writing::proposal::{architecture, history};
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
+type JsonFuture = Pin<Box<dyn Future<Output = model::error::Result<String>> + Send>>;
 type DesignFuture = Pin<Box<dyn Future<Output = model::error::Result<PackedDesign>> + Send>>;
 
 /// One function for all parts, because each function must be preloaded by itself before it can hydrate.
@@ -94,8 +95,18 @@ pub fn accepted_page(design: PackedDesign, changed: Callback<()>) -> Loaded<AnyV
 }
 
 #[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn accepted_data(team: String, number: i32) -> Loaded<DesignFuture> {
-    Ok(Box::pin(design::load_design(team, number)))
+pub fn accepted_data(team: String, number: i32, architecture: Option<ParamsMap>) -> Loaded<DesignFuture> {
+    Ok(Box::pin(design::load_design(team, number, architecture)))
+}
+
+#[wasm_split(architecture, wasm_split_path = leptos::wasm_split, preload(preload_accepted_architecture), fallible)]
+pub fn accepted_architecture(team: String, number: i32, version: i32, first: String) -> Loaded<AnyView> {
+    Ok(view! { <AcceptedArchitecture team number version first/> }.into_any())
+}
+
+#[wasm_split(architecture, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn accepted_architecture_data(team: String, number: i32, query: ParamsMap) -> Loaded<JsonFuture> {
+    Ok(Box::pin(design::load_architecture(team, number, query)))
 }
 
 #[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]

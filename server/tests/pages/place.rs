@@ -10,6 +10,8 @@ fn an_address_names_the_design_one_of_its_proposals_or_another_page() {
         ("12?details=open", Some((None, ""))),
         ("12/write?typing=suggesting", Some((None, "write"))),
         ("12/read?text=live", Some((None, "read"))),
+        ("12/architecture?without=web", Some((None, "architecture"))),
+        ("12/architecture?text=2", Some((Some(1), "architecture"))),
         ("12?thread=7", Some((Some(1), ""))),
         ("12/read?text=2", Some((Some(1), "read"))),
         ("12/review", Some((Some(1), "review"))),

@@ -2,6 +2,7 @@
 
 mod accepted;
 mod actions;
+mod architecture;
 mod backlinks;
 mod bar;
 mod built_dialog;
@@ -12,9 +13,11 @@ mod dependents;
 mod details;
 mod draft_details;
 mod end_dialog;
+mod facts;
 mod fields;
 mod margin;
 mod move_dialog;
+mod notes;
 mod owner;
 mod owners;
 mod proposals;
@@ -27,149 +30,202 @@ mod sidebar;
 mod state_dialog;
 mod steps;
 
-use api::designs::{GetDesign, ListBacklinks, ListProposals, ReadAccepted};
-use api::standing::GetStanding;
-use futures::future::join4;
+use api::designs::{ListBacklinks, ReadAccepted};
+use futures::future::join3;
 use leptos::prelude::*;
-use model::decision::Decisions;
-use model::design;
+use leptos_router::params::ParamsMap;
 use model::design::Backlink;
 use model::error::Result;
-use model::lifecycle::ForeignDesign;
 use model::markup::Markup;
 use model::page::Page;
-use model::proposal::{ProposalSummary, RenderedText};
+use model::proposal::RenderedText;
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize};
 
 use self::accepted::DesignText;
-use self::backlinks::Backlinks;
-use self::bar::{DesignBar, open_changes, version_menu};
+pub use self::architecture::{AcceptedArchitecture, load_architecture};
+use self::bar::DesignBar;
 pub use self::correct_dialog::correction;
 use self::decision::DecisionCard;
-use self::dependents::Dependents;
-use self::details::Details;
+use self::details::accepted_details;
 pub use self::draft_details::DraftDetails;
-use self::fields::FieldPanels;
+use self::facts::{Facts, LiveFacts};
 use self::margin::Margin;
-use self::proposals::ProposalsPanel;
+use self::notes::{NewerText, ending, notes};
 use self::propose_dialog::Proposing;
+use self::pull_requests::offer_to_mark;
 pub use self::pull_requests::pull_request_line;
-use self::pull_requests::{offer_to_mark, pull_request_list};
 use self::side::{DesignSide, linked_from};
 use self::steps::Steps;
-use super::lifecycle::related_links;
 use crate::backend;
-use crate::components::{Notice, Tone};
-use crate::pages::links;
+use crate::components::LazyView;
+use crate::routes::lazy::add_preload_headers;
+use crate::routes::proposal_parts::{accepted_architecture, accepted_architecture_data};
 
 /// The page's initial data.
 #[derive(Serialize, Deserialize)]
 struct DesignData {
     team: String,
-    design: design::DesignPage,
-    text: RenderedText,
-    decisions: Decisions,
-    proposals: Page<ProposalSummary>,
+    facts: Facts,
+    body: Body,
     backlinks: Page<Backlink>,
+}
+
+#[derive(Serialize, Deserialize)]
+enum Body {
+    Text(RenderedText),
+    /// As [`load_architecture`] returns it.
+    Architecture(String),
 }
 
 /// The initial data as JSON, so that only this page's chunk needs its types.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct PackedDesign {
     json: String,
+    is_architecture: bool,
     /// Left out of the data for hydration, because the page already contains it.
     #[serde(skip)]
     html: Markup,
 }
 
 impl PackedDesign {
+    /// Returns what must be loaded before the page can hydrate.
+    pub fn chunks(&self) -> &'static str {
+        if self.is_architecture { "library accepted-architecture" } else { "library" }
+    }
+
     pub fn render(self, changed: Callback<()>) -> AnyView {
         let Ok(mut first) = serde_json::from_slice::<DesignData>(self.json.as_bytes()) else { return ().into_any() };
-        first.text.html = self.html;
-        view! { <DesignContent first changed/> }.into_any()
+        if let Body::Text(text) = &mut first.body {
+            text.html = self.html;
+        }
+        view! { <DesignContent first reload=changed/> }.into_any()
     }
 }
 
-/// The page size of lists. A design with this many proposals may have more.
-const PAGE_SIZE: usize = 50;
-
-/// Loads a design that has an accepted text.
-pub async fn load_design(team: String, number: i32) -> Result<PackedDesign> {
-    let (design, text, backlinks, decisions) = join4(
-        backend::call(GetDesign { team: team.clone(), number }),
-        backend::call(ReadAccepted { team: team.clone(), number }),
-        backend::call(ListBacklinks { team: team.clone(), number, after: None }),
-        backend::call(GetStanding { team: team.clone(), number }),
-    )
-    .await;
-    let (mut design, mut text, backlinks, decisions) = (design?, text?, backlinks?, decisions?);
-    let proposals = if design.proposals.len() < PAGE_SIZE {
-        Page { items: std::mem::take(&mut design.proposals), next: None }
-    } else {
-        backend::call(ListProposals { team: team.clone(), number, after: None }).await?
+/// Loads a design that has an accepted text. With the query of an address of its `architecture`, that takes the text's place.
+pub async fn load_design(team: String, number: i32, architecture: Option<ParamsMap>) -> Result<PackedDesign> {
+    let is_architecture = architecture.is_some();
+    let body = async {
+        let Some(query) = architecture else { return backend::call(ReadAccepted { team: team.clone(), number }).await.map(Body::Text) };
+        add_preload_headers("architecture");
+        let loading = accepted_architecture_data(team.clone(), number, query).await?;
+        loading.await.map(Body::Architecture)
     };
-    let html = std::mem::take(&mut text.html);
-    let data = DesignData { team, design, text, decisions, proposals, backlinks };
-    Ok(PackedDesign { json: serde_json::to_string(&data).unwrap_or_default(), html })
+    let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None });
+    let (facts, body, backlinks) = join3(Facts::load(team.clone(), number), body, backlinks).await;
+    let (facts, mut body, backlinks) = (facts?, body?, backlinks?);
+    let html = if let Body::Text(text) = &mut body { std::mem::take(&mut text.html) } else { Markup::default() };
+    let data = DesignData { team, facts, body, backlinks };
+    Ok(PackedDesign { json: serde_json::to_string(&data).unwrap_or_default(), is_architecture, html })
+}
+
+/// What the parts of the page share.
+#[derive(Clone, Copy)]
+struct DesignContext {
+    team: StoredValue<String>,
+    number: i32,
+    /// The version on the screen, which an amendment does not change.
+    version: i32,
+    /// Whether the design has another version by now.
+    is_outdated: Signal<bool>,
+    facts: LiveFacts,
+    backlinks: StoredValue<Page<Backlink>>,
+    proposing: Proposing,
+    /// Every step that the page has a dialog for. [`Steps::offered`] leaves those that the user can take now.
+    steps: Steps,
+    /// Loads the whole page again, after the user has changed the design or asked for its new text.
+    changed: Callback<()>,
 }
 
 #[component]
-fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
-    let DesignData { team, design, text, decisions, proposals, backlinks } = first;
-    let open: Vec<ProposalSummary> = proposals.items.iter().filter(|proposal| proposal.state.is_open()).cloned().collect();
-    let (number, proposing, reading) = (design.number, Proposing::new(&design), RwSignal::new(None::<String>));
-    let ids = proposals.items.iter().map(|proposal| proposal.id).collect();
-    let margin = Margin::new(team.clone(), &design, ids, proposing);
-    let (headings, minutes) = (text.headings.clone(), text.reading_minutes());
-    let sections: Vec<String> = headings.iter().map(|heading| heading.text.clone()).collect();
-    let (notes, linked, decided) = (notes(&team, &design, &open), linked_from(&backlinks), decisions.is_decided());
-    let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
-    let is_untouched = decisions.imported.as_ref().is_some_and(|facts| facts.is_untouched);
-    let versions = version_menu(&team, number, &decisions);
-    let steps = Steps::new(&design);
-    let dialogs = steps.dialogs(&team, &design, &decisions.approvers, &open, changed);
-    let decision =
-        view! { <DecisionCard team=team.clone() number decisions steps proposing changed moved=design.life.moved_from.is_some()/> }
-            .into_any();
-    let source = open.first().or(proposals.items.first()).map(|proposal| (proposal.id, ComparisonSide::Version(design.version)));
+fn DesignContent(first: DesignData, reload: Callback<()>) -> impl IntoView {
+    let DesignData { team, facts, body, backlinks } = first;
+    let (number, version, has_card) = (facts.design.number, facts.design.version, matches!(body, Body::Text(_)));
+    let facts = LiveFacts::new(team.clone(), facts);
+    let ctx = DesignContext {
+        team: StoredValue::new(team),
+        number,
+        version,
+        is_outdated: Memo::new(move |_| facts.get().design.version != version).into(),
+        facts,
+        backlinks: StoredValue::new(backlinks),
+        proposing: Proposing::new(facts),
+        steps: Steps { correct: has_card.then(RwSignal::default), ..Steps::all() },
+        changed: Callback::new(move |()| {
+            facts.stop();
+            reload.run(());
+        }),
+    };
+    let dialogs = facts.part(
+        |before, now| before.stands_as(now) && before.proposals == now.proposals,
+        move |facts| {
+            let (Facts { design, decisions, .. }, open) = (facts, facts.open_proposals());
+            ctx.steps.offered(design).dialogs(&ctx.team.get_value(), design, version, &decisions.approvers, &open, ctx.changed)
+        },
+    );
+    let body = match body {
+        Body::Text(text) => text_page(&ctx, text),
+        Body::Architecture(first) => architecture_page(&ctx, first),
+    };
+    view! { <DesignBar ctx/> {dialogs} {body} }.into_any()
+}
+
+fn text_page(ctx: &DesignContext, text: RenderedText) -> AnyView {
+    let DesignContext { team, number, version, is_outdated, facts, proposing, steps, changed, .. } = *ctx;
+    let (margin, reading) = (Margin::new(team.get_value(), facts, proposing), RwSignal::new(None::<String>));
+    let details = accepted_details(ctx, text.headings.iter().map(|heading| heading.text.clone()).collect());
+    let side = side(ctx, Some(&text), reading);
+    let notices = facts.part(Facts::eq, move |facts| {
+        let (team, design) = (team.get_value(), &facts.design);
+        let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
+        let notes = notes(&team, design, &facts.open_proposals());
+        (requests, notes, pull_request_line(&design.pull_requests), offer_to_mark(design, steps.offered(design))).into_any()
+    });
+    let decision = facts.part(Facts::has_card_of, move |Facts { design, decisions, .. }| {
+        let (steps, moved) = (steps.offered(design), design.life.moved_from.is_some());
+        view! { <DecisionCard team=team.get_value() number decisions=decisions.clone() steps proposing changed moved/> }.into_any()
+    });
+    let first = facts.get_untracked();
+    let proposal = first.open_proposals().first().or(first.proposals.items.first()).map(|proposal| proposal.id);
+    let source = proposal.map(|proposal| (proposal, ComparisonSide::Version(version)));
     let text = view! { <DesignText text source margin reading/> }.into_any();
-    let dependents = Dependents::of(&team, &design, &backlinks);
-    let bar = view! { <DesignBar team=team.clone() design=design.clone() dependents open versions proposing steps changed/> }.into_any();
-    let side =
-        view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided is_untouched linked reading/> }.into_any();
-    let code = pull_request_line(&design.pull_requests);
-    let (slug, pull_requests, offer) = (team.clone(), pull_request_list(&design.pull_requests), offer_to_mark(&design, steps));
     view! {
-        {bar}
-        {dialogs}
-        <Details team=slug number>
-            <ProposalsPanel team=team.clone() number standing=design.standing.clone() first=proposals/>
-            {pull_requests}
-            <Backlinks team=team.clone() number first=backlinks/>
-            <FieldPanels team design headings=sections changed/>
-        </Details>
+        {details}
         <div class="review-page">
             <div class="beside">{side}</div>
-            <div class="text-column">{requests} {notes} {code} {offer} {decision} {text}</div>
+            <div class="text-column"><NewerText is_outdated reload=changed/> {notices} {decision} {text}</div>
         </div>
     }
     .into_any()
 }
 
-/// What a reader must know before trusting the text.
-fn notes(team: &str, design: &design::DesignPage, open: &[ProposalSummary]) -> AnyView {
-    let changes = (!open.is_empty()).then(|| open_changes(team, design, open));
-    let replaced = (!design.life.replaced.is_empty()).then(|| related_links(team, &design.life.replaced));
-    let foreign = |there: &ForeignDesign| view! { <a href=links::design(&there.team, there.number)>{there.to_string()}</a> };
-    let (moved_to, moved_from) = (design.life.moved_to.as_ref().map(foreign), design.life.moved_from.as_ref().map(foreign));
-    let is_archived = design.archived && moved_to.is_none();
+fn architecture_page(ctx: &DesignContext, first: String) -> AnyView {
+    let DesignContext { team, number, version, is_outdated, facts, changed, .. } = *ctx;
+    let notices =
+        facts.part(Facts::eq, move |facts| (ending(facts), notes(&team.get_value(), &facts.design, &facts.open_proposals())).into_any());
+    let (slug, side) = (team.get_value(), side(ctx, None, RwSignal::new(None)));
+    let architecture = move || accepted_architecture(slug.clone(), number, version, first.clone());
     view! {
-        {moved_to.map(|there| view! { <Notice tone=Tone::Warning>"This design has moved to " {there} ", in another team. This copy keeps its record, and may be outdated."</Notice> })}
-        {is_archived.then(|| view! { <Notice>"This design is archived. It is read-only and hidden from lists."</Notice> })}
-        {moved_from.map(|there| view! { <Notice>"Moved from " {there} ", which has its earlier decisions and votes."</Notice> })}
-        {replaced.map(|replaced| view! { <p class="line small muted">"Replaces " {replaced}</p> })}
-        {changes.map(|changes| view! { <p class="phone-only">{changes}</p> })}
+        <div class="review-page whole-width">
+            <div class="beside">{side}</div>
+            <div class="text-column"><NewerText is_outdated reload=changed/> {notices} <LazyView view=architecture/></div>
+        </div>
     }
     .into_any()
+}
+
+/// Without a `text` it has no outline.
+fn side(ctx: &DesignContext, text: Option<&RenderedText>, reading: RwSignal<Option<String>>) -> AnyView {
+    let (team, linked, has_text) = (ctx.team, ctx.backlinks.with_value(linked_from), text.is_some());
+    let (headings, minutes) = text.map_or_default(|text| (text.headings.clone(), text.reading_minutes()));
+    ctx.facts.part(
+        |before, now| before.design.life == now.design.life && before.design.owner == now.design.owner,
+        move |Facts { design, decisions, .. }| {
+            let (design, headings, linked) = (design.clone(), headings.clone(), linked.clone());
+            let (decided, is_untouched) =
+                (has_text && decisions.is_decided(), decisions.imported.as_ref().is_some_and(|facts| facts.is_untouched));
+            view! { <DesignSide team=team.get_value() design headings minutes decided is_untouched linked reading/> }.into_any()
+        },
+    )
 }

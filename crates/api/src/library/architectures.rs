@@ -22,6 +22,15 @@ operations! {
         query: ArchitectureQuery,
     } -> ArchitecturePage, rpc: "/rpc/architectures/get", continue_as: true;
 
+    /// Analyses the architecture in a design's accepted text.
+    GetAcceptedArchitecture {
+        team: String,
+        number: i32,
+        /// Without it, the newest. An open page keeps the version that it shows.
+        version: Option<i32>,
+        query: ArchitectureQuery,
+    } -> ArchitecturePage, rpc: "/rpc/architectures/accepted", continue_as: true;
+
     /// Writes the words of one of a question's answers. Role: commenter. Conflicts: `finding-gone`, `not-open`, `too-many-threads`.
     AnswerFinding { proposal: ProposalId, finding: FindingName, words: String } -> ArchitectureEdit,
         rpc: "/rpc/architectures/answer", continue_as: true;

@@ -11,6 +11,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::architectures::AnalyseSequence>(),
     Entry::of::<api::architectures::AnalyseText>(),
     Entry::of::<api::architectures::AnswerFinding>(),
+    Entry::of::<api::architectures::GetAcceptedArchitecture>(),
     Entry::of::<api::architectures::GetArchitecture>(),
     Entry::of::<api::architectures::ListDiagramParts>(),
     Entry::of::<api::architectures::GetFindings>(),

@@ -74,6 +74,7 @@ fn designs_read() -> Vec<Row> {
         function("threads/follow_up_people", Write, "shows ada", |ids| form(&[("thread", &ids.thread)])),
         function("threads/change_follow_up", Write, "conflict no-follow-up", |ids| form(&[("thread", &ids.thread)])),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
+        function("architectures/accepted", Read, "shows picture", |ids| Body::Json(json!({ "team": ids.slug, "number": 2, "query": {} }))),
         function("maps/get", Read, "done", |ids| form(&[("team", &ids.slug), ("component", "")])),
     ]
 }

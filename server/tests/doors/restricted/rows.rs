@@ -60,6 +60,7 @@ pub const WITH_SECRET: &[&str] = &[
     "/ (all my teams)",
     "/decisions",
     "/teams/{team}/decisions",
+    "/rpc/architectures/accepted",
     "/rpc/architectures/analyse_sequence",
     "/rpc/architectures/get",
     "/rpc/decision_log/rows",

@@ -1,18 +1,23 @@
-/** The link from a proposal's diagram to its architecture view. */
+/** The link from a text's diagram to its architecture view. */
 import type { Variants } from "../../base/contract/variants.ts";
 import type { ComparisonSide } from "../../base/contract/generated.ts";
 import { createEl } from "../../base/dom/dom.ts";
 
-/** Adds it below the diagram's source. An accepted design has that view on its own page. Returns a cleanup function. */
+/** Adds it below the diagram's source. Returns a cleanup function. */
 export function linkArchitecture(root: HTMLElement): () => void {
-  const page = root.closest<HTMLElement>("[data-proposal]:not([data-accepted])");
-  const side = JSON.parse(page?.dataset["text"] ?? "null") as ComparisonSide | null;
-  const revision = (side as Variants<ComparisonSide> | null)?.revision;
+  const address = architectureAddress(root.closest<HTMLElement>("[data-proposal]"));
   const line = createEl("p", "small architecture-link");
-  if (side === "live" || revision !== undefined) {
-    const link = line.appendChild(createEl("a", "", "Rehearse a failure, and see the findings"));
-    link.href = revision === undefined ? "architecture" : `architecture?text=${revision}`;
+  if (address !== undefined) {
+    line.appendChild(createEl("a", "", "Rehearse a failure, and see the findings")).href = address;
     root.querySelector("details.drawn-from")?.after(line);
   }
   return () => line.remove();
+}
+
+/** An accepted text names its view itself. Of a proposal's texts, the latest and the revisions have one. */
+function architectureAddress(page: HTMLElement | null): string | undefined {
+  const side = JSON.parse(page?.dataset["text"] ?? "null") as ComparisonSide | null;
+  const revision = (side as Variants<ComparisonSide> | null)?.revision;
+  if (side === "live") return "architecture";
+  return revision === undefined ? page?.dataset["architecture"] : `architecture?text=${revision}`;
 }

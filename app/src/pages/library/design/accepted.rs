@@ -10,6 +10,7 @@ use model::revision::ComparisonSide;
 use super::margin::{DesignMargin, Margin};
 use crate::components::MountPoint;
 use crate::editor;
+use crate::pages::links;
 
 #[component]
 pub(super) fn DesignText(
@@ -37,8 +38,9 @@ pub(super) fn DesignText(
                 class="desk-text"
                 aria-label="Accepted text"
                 data-accepted=true
+                data-architecture=margin.team.with_value(|team| links::architecture(team, margin.number))
                 data-may-comment=may_ask
-                data-may-suggest=may_propose
+                data-may-suggest=move || may_propose.get()
                 data-proposal=source.map(|(proposal, _)| proposal.to_string())
                 data-text=source.and_then(|(_, side)| serde_json::to_string(&side).ok())
             >

@@ -2,7 +2,6 @@
 
 use api::designs::ArchiveDesign;
 use leptos::prelude::*;
-use leptos_router::hooks::use_location;
 use model::design::DesignPage;
 use model::pull_request::PullRequestState;
 use model::role::Permission;
@@ -36,8 +35,7 @@ pub(super) fn DesignActions(
             changed.run(());
         }
     });
-    let hash = use_location().hash;
-    Effect::new(move || proposing.open.set(hash.get_untracked().trim_start_matches('#') == "propose"));
+    let may_propose = proposing.allowed.get_untracked();
     let may_rename = role.may(Permission::Write) && !archived;
     let may_manage = role.may(Permission::Administer) && lifecycle.moved_to.is_none();
     let (may_move, changing_team) = (may_manage && !archived, RwSignal::new(false));
@@ -67,7 +65,7 @@ pub(super) fn DesignActions(
     });
     view! {
         <div class="acts">
-            {proposing.allowed.then(|| view! {
+            {may_propose.then(|| view! {
                 <button type="button" class="button primary" on:click=move |_| proposing.start(None)>"Propose a change"</button>
             })}
         </div>
@@ -79,7 +77,7 @@ pub(super) fn DesignActions(
             {export}{lifecycle_items}{manage}
         </Menu>
         <CallError of=archive.value()/>
-        {proposing.allowed.then(|| view! { <ProposeDialog proposing team=team.clone() number/> })}
+        {may_propose.then(|| view! { <ProposeDialog proposing team=team.clone() number/> })}
         {correcting.map(|open| view! { <CorrectDialog open team=team.clone() number/> })}
         {may_move.then(|| view! { <MoveDialog open=changing_team team number dependents/> })}
     }

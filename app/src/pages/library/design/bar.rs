@@ -1,5 +1,7 @@
 //! The sticky bar: the design and its state, its versions, and what can be done with it.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use leptos_meta::Title;
 use model::decision::Decisions;
@@ -9,10 +11,10 @@ use model::proposal::{ProposalState, ProposalSummary};
 use model::role::Permission;
 use time::OffsetDateTime;
 
+use super::DesignContext;
 use super::actions::DesignActions;
 use super::dependents::Dependents;
-use super::propose_dialog::Proposing;
-use super::steps::Steps;
+use super::facts::Facts;
 use crate::components::{Badge, BarTitle, Icon, ShareButton, SharePopover, StageBadge, Timestamp, Tone};
 use crate::pages::frame::{DesignName, DrawerButtons, TeamCrumb};
 use crate::pages::links;
@@ -21,41 +23,49 @@ use crate::pages::links;
 const MAX_AMENDMENTS: usize = 10;
 
 #[component]
-pub(super) fn DesignBar(
-    team: String,
-    design: DesignPage,
-    /// The open proposals.
-    open: Vec<ProposalSummary>,
-    /// The menu of its texts.
-    versions: AnyView,
-    dependents: Dependents,
-    proposing: Proposing,
-    steps: Steps,
-    changed: Callback<()>,
-) -> impl IntoView {
-    let (number, stage, title) = (design.number, design.standing.stage(), RwSignal::new(design.title.clone()));
-    let window_title = format!("D-{number} {}", spell_out(&design.title));
-    let (may_rename, renaming) = (Signal::stored(design.role.may(Permission::Write) && !design.archived), RwSignal::new(false));
+pub(super) fn DesignBar(ctx: DesignContext) -> impl IntoView {
+    let DesignContext { team, number, facts, backlinks, proposing, steps, changed, .. } = ctx;
+    let (first, renaming) = (facts.get_untracked(), RwSignal::new(false));
+    let (title, restricted) = (RwSignal::new(first.design.title.clone()), RwSignal::new(first.design.readers.is_some()));
+    // Not in the page's arena, because the server writes the window's title after rendering.
+    let window_title = ArcRwSignal::new(format!("D-{number} {}", spell_out(&first.design.title)));
+    let next_title = window_title.clone();
+    let follow = move |now: &Arc<Facts>| {
+        title.set(now.design.title.clone());
+        next_title.set(format!("D-{number} {}", spell_out(&now.design.title)));
+        restricted.set(now.design.readers.is_some());
+    };
+    Effect::watch(move || facts.get(), move |now, _, _| follow(now), false);
+    let may_write = |design: &DesignPage| design.role.may(Permission::Write) && !design.archived;
+    let may_rename = Signal::derive(move || may_write(&facts.get().design));
     let on_renamed = Callback::new(move |renamed: String| {
         title.set(renamed);
         changed.run(());
     });
-    let (restricted, may_ask) = (RwSignal::new(design.readers.is_some()), design.role.may(Permission::Discuss));
-    let share = view! { <SharePopover team=team.clone() number proposal=None may_ask look=design.look restricted/> };
+    let stage = facts.part(Facts::stands_as, |facts| view! { <StageBadge stage=facts.design.standing.stage()/> }.into_any());
+    let versions = facts.part(Facts::stands_as, move |facts| version_menu(&ctx, &facts.decisions));
+    let open = facts.part(Facts::eq, move |facts| open_changes(&team.get_value(), &facts.design, &facts.open_proposals()));
+    let actions = facts.part(Facts::stands_as, move |Facts { design, .. }| {
+        let (team, steps) = (team.get_value(), steps.offered(design));
+        let dependents = backlinks.with_value(|backlinks| Dependents::of(&team, design, backlinks));
+        view! { <DesignActions team design=design.clone() dependents proposing steps renaming changed/> }.into_any()
+    });
+    let (team, may_ask) = (team.get_value(), first.design.role.may(Permission::Discuss));
+    let share = view! { <SharePopover team=team.clone() number proposal=None may_ask look=first.design.look restricted/> };
     view! {
-        <Title text=window_title/>
+        <Title text=move || window_title.get()/>
         <header class="review-bar" data-restricted=restricted>
             <DrawerButtons outline="Outline and details"/>
             <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span><DesignName team=team.clone() number/></span></nav>
             <BarTitle team=team.clone() number title=Signal::from(title) may_rename renaming on_renamed/>
             <div class="design-state">
-                <StageBadge stage/>
+                {stage}
                 {move || restricted.get().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
             {versions}
-            <div class="bar-state">{open_changes(&team, &design, &open)}</div>
-            <ShareButton team=team.clone()/>
-            <DesignActions team design dependents proposing steps renaming changed/>
+            <div class="bar-state">{open}</div>
+            <ShareButton team/>
+            {actions}
         </header>
         {share}
     }
@@ -63,7 +73,13 @@ pub(super) fn DesignBar(
 }
 
 /// Lists the amendments and the first decision. Each keeps its number, because pull requests name that.
-pub(super) fn version_menu(team: &str, number: i32, decisions: &Decisions) -> AnyView {
+fn version_menu(ctx: &DesignContext, decisions: &Decisions) -> AnyView {
+    let (team, number, changed, is_outdated) = (&ctx.team.get_value(), ctx.number, ctx.changed, ctx.is_outdated.get_untracked());
+    let show_latest = move |_| {
+        if is_outdated {
+            changed.run(());
+        }
+    };
     let when = |at: OffsetDateTime| view! { <Timestamp at/> " · " }.into_any();
     let amendments = decisions.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), when(one.at)));
     let first = decisions.first.iter().map(|first| {
@@ -83,11 +99,11 @@ pub(super) fn version_menu(team: &str, number: i32, decisions: &Decisions) -> An
     };
     view! {
         <button type="button" class="button quiet text-choice" popovertarget="version-menu">
-            <span class="cut">"Latest"</span>
+            <span class="cut">{if is_outdated { "Earlier text" } else { "Latest" }}</span>
             <Icon name="chevron-down"/>
         </button>
         <div class="menu start" id="version-menu" popover="auto" role="group" aria-label="Amendments">
-            <a href=links::design(team, number) aria-current="true">"Latest"</a>
+            <a href=links::design(team, number) aria-current=(!is_outdated).then_some("true") on:click=show_latest>"Latest"</a>
             {versions.map(item).collect_view()}
             <hr/>
             <a href=links::history(team, number)><Icon name="history"/>"History"</a>

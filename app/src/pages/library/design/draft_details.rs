@@ -100,13 +100,13 @@ fn notices_and_dialogs(
     [correcting, deleting]: [RwSignal<bool>; 2],
     changed: Callback<()>,
 ) -> AnyView {
-    let (number, steps) = (design.number, Steps::new(&design));
+    let (number, steps) = (design.number, Steps::all().offered(&design));
     let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
     // The page itself says that the design is archived.
     let notes = notes(&team, &DesignPage { archived: false, ..design.clone() }, &[]);
     let end = end_view(&team, number, &design.standing, "", steps.reinstate);
     let end = end.map(|end| view! { <section class="decision-card" aria-label="End">{end}</section> });
-    let state = steps.dialogs(&team, &design, &[], &[], changed);
+    let state = steps.dialogs(&team, &design, design.version, &[], &[], changed);
     let correct = may_correct(&design).then(|| view! { <CorrectDialog open=correcting team=team.clone() number/> });
     let dependents = more.map(|more| Dependents::of(&team, &design, &more.backlinks));
     let delete = dependents

@@ -3,27 +3,30 @@
 use api::designs::CreateProposal;
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
-use leptos_router::hooks::use_navigate;
+use leptos_router::hooks::{use_location, use_navigate};
 use model::design::DesignPage;
 use model::lifecycle::is_retired;
 use model::role::Permission;
 
+use super::facts::LiveFacts;
 use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
 use crate::pages::links;
 
 /// The dialog's state, which the bar and the margin share.
 #[derive(Clone, Copy)]
 pub(super) struct Proposing {
-    pub allowed: bool,
+    pub allowed: Signal<bool>,
     pub open: RwSignal<bool>,
     /// The UTF-16 offset at which the editor opens.
     at: StoredValue<Option<u32>>,
 }
 
 impl Proposing {
-    pub fn new(design: &DesignPage) -> Self {
-        let allowed = design.role.may(Permission::Write) && !design.archived && !is_retired(design.state);
-        Self { allowed, open: RwSignal::new(false), at: StoredValue::new(None) }
+    pub fn new(facts: LiveFacts) -> Self {
+        let is_allowed = |design: &DesignPage| design.role.may(Permission::Write) && !design.archived && !is_retired(design.state);
+        let (open, hash) = (RwSignal::new(false), use_location().hash);
+        Effect::new(move || open.set(hash.get_untracked().trim_start_matches('#') == "propose"));
+        Self { allowed: Memo::new(move |_| is_allowed(&facts.get().design)).into(), open, at: StoredValue::new(None) }
     }
 
     pub fn start(self, at: Option<u32>) {

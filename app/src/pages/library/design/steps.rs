@@ -25,32 +25,47 @@ pub(super) struct Steps {
 }
 
 impl Steps {
-    pub fn new(design: &DesignPage) -> Self {
-        let DesignPage { state, version, archived, role, standing, .. } = design;
-        let is_allowed = |to| transitions(*state, *version > 0).iter().any(|(state, permission)| *state == to && role.may(*permission));
-        let step = |is_offered: bool| (is_offered && !archived && role.may(Permission::Write)).then(RwSignal::default);
-        let is_written = *version > 0 && standing.words.as_ref().is_some_and(|words| !words.text.is_empty());
+    pub fn all() -> Self {
+        let step = || Some(RwSignal::default());
         Self {
-            end: step(is_in_effect(*state)),
-            mark_built: step(*state == DesignState::Accepted),
-            unmark_built: step(*state == DesignState::Implemented),
-            reinstate: step(is_retired(*state) && is_allowed(resumed_state(design))),
-            set_recheck: step(is_in_effect(*state)),
-            confirm: step(standing.recheck.is_some()),
-            correct: step(is_written),
+            end: step(),
+            mark_built: step(),
+            unmark_built: step(),
+            reinstate: step(),
+            set_recheck: step(),
+            confirm: step(),
+            correct: step(),
         }
     }
 
-    /// Renders all but the dialog that corrects the summary, which belongs to the card.
+    /// Leaves the steps that the user can take now.
+    pub fn offered(self, design: &DesignPage) -> Self {
+        let DesignPage { state, version, archived, role, standing, .. } = design;
+        let is_allowed = |to| transitions(*state, *version > 0).iter().any(|(state, permission)| *state == to && role.may(*permission));
+        let step = |open: Option<RwSignal<bool>>, is_offered: bool| open.filter(|_| is_offered && !archived && role.may(Permission::Write));
+        let is_written = *version > 0 && standing.words.as_ref().is_some_and(|words| !words.text.is_empty());
+        Self {
+            end: step(self.end, is_in_effect(*state)),
+            mark_built: step(self.mark_built, *state == DesignState::Accepted),
+            unmark_built: step(self.unmark_built, *state == DesignState::Implemented),
+            reinstate: step(self.reinstate, is_retired(*state) && is_allowed(resumed_state(design))),
+            set_recheck: step(self.set_recheck, is_in_effect(*state)),
+            confirm: step(self.confirm, standing.recheck.is_some()),
+            correct: step(self.correct, is_written),
+        }
+    }
+
+    /// Renders all but the dialog that corrects the summary, which belongs to the card. The user vouches for the `version` that they see.
     pub fn dialogs(
         self,
         team: &str,
         design: &DesignPage,
+        version: i32,
         approvers: &[Person],
         open: &[ProposalSummary],
         changed: Callback<()>,
     ) -> AnyView {
-        let (number, version, team) = (design.number, design.version, || team.to_owned());
+        let (number, team) = (design.number, || team.to_owned());
         let paused: Vec<String> = open.iter().map(|proposal| proposal.title.clone()).collect();
         let (resumed, date) = (resumed_state(design), design.life.review_by.clone());
         view! {

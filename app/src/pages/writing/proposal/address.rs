@@ -43,7 +43,12 @@ impl Routing {
             let Some(place) = pathname.with(|path| Place::parse(path)) else { return before.cloned().unwrap_or_default() };
             let wanted = query.with(|query| place.wanted(query));
             let is_same_design = |before: &&Request| before.place.team == place.team && before.place.design == place.design;
-            if let Some(before) = before.filter(is_same_design).filter(|_| served.with_value(|served| served.contains(&wanted))) {
+            let is_served = |before: &&Request| match served.read_value().as_slice() {
+                // An accepted design has one page for its text, and one for its architecture.
+                [None] => wanted.is_none() && before.place.is_architecture() == place.is_architecture(),
+                served => served.contains(&wanted),
+            };
+            if let Some(before) = before.filter(is_same_design).filter(is_served) {
                 return before.clone();
             }
             served.set_value(vec![wanted]);
@@ -101,7 +106,7 @@ pub(super) fn name_proposal(ctx: &ProposalPageContext, place: Memo<Option<Place>
 pub(super) fn name_accepted(routing: Routing) {
     let (place, hash, replace) = (routing.own_place(), use_location().hash, use_replace());
     Effect::new(move || {
-        let Some(Place { team, design, view, .. }) = place.get() else { return };
+        let Some(Place { team, design, view, .. }) = place.get().filter(|place| !place.is_architecture()) else { return };
         let (number, hash) = (design.parse().unwrap_or(0), hash.get());
         let names = |kind| hash.trim_start_matches('#').starts_with(kind);
         if names("comment-") || (names("thread-") && !view.is_empty()) {

@@ -9,7 +9,7 @@ use api::architectures::GetArchitecture;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
-use leptos_router::hooks::{use_navigate, use_query_map};
+use leptos_router::hooks::{use_location, use_navigate, use_query_map};
 use leptos_router::params::ParamsMap;
 use model::architecture::{ArchitecturePage, ArchitectureQuery};
 use model::error::Result;
@@ -35,7 +35,7 @@ flow "Buy" app -> shop -> orders
 /// The text, and what is selected, switched off or highlighted in it.
 type Request = (ComparisonSide, ArchitectureQuery);
 
-fn parse_query(query: &ParamsMap) -> Request {
+pub(crate) fn parse_query(query: &ParamsMap) -> Request {
     let param = |name| query.get(name).unwrap_or_default();
     (
         text_side_param(query),
@@ -83,9 +83,12 @@ pub(crate) fn ArchitectureView() -> impl IntoView {
     .into_any()
 }
 
+/// An accepted design shows it too, without what needs a proposal: edits, and comments.
 #[component]
-fn ArchitectureContent(shown: ArchitecturePage, pressed: StoredValue<bool>, stepped: StoredValue<bool>) -> impl IntoView {
-    expect_context::<FindingClicks>().start_analysis();
+pub(crate) fn ArchitectureContent(shown: ArchitecturePage, pressed: StoredValue<bool>, stepped: StoredValue<bool>) -> impl IntoView {
+    if let Some(clicks) = use_context::<FindingClicks>() {
+        clicks.start_analysis();
+    }
     let ArchitecturePage { picture, zones, flows, tour, rehearsal, worst, chosen, lists } = shown;
     let lists = (!lists.is_empty()).then(|| {
         let lists = lists.into_iter().map(|list| view! { <EntrySection list/> }).collect_view();
@@ -115,7 +118,7 @@ fn ArchitectureContent(shown: ArchitecturePage, pressed: StoredValue<bool>, step
 /// The diagram. The router ignores links in SVG, so they are handled here: a full page load would lose a comment being written.
 #[component]
 fn ArchitectureDiagram(picture: String, pressed: StoredValue<bool>) -> impl IntoView {
-    let here = expect_context::<ProposalPageContext>().url("architecture");
+    let here = use_location().pathname;
     let navigate = use_navigate();
     let follow = move |event: MouseEvent| {
         let elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
@@ -124,7 +127,7 @@ fn ArchitectureDiagram(picture: String, pressed: StoredValue<bool>) -> impl Into
             event.prevent_default();
             // Clicking the selected component again changes nothing.
             pressed.set_value(!link.has_attribute("aria-current"));
-            navigate(&format!("{here}{query}"), NavigateOptions { scroll: false, ..NavigateOptions::default() });
+            navigate(&format!("{}{query}", here.get_untracked()), NavigateOptions { scroll: false, ..NavigateOptions::default() });
         }
     };
     view! { <div class="diagram" tabindex="0" role="group" aria-label="Diagram" on:click=follow inner_html=picture></div> }.into_any()
@@ -132,8 +135,8 @@ fn ArchitectureDiagram(picture: String, pressed: StoredValue<bool>) -> impl Into
 
 #[component]
 fn NoArchitecture() -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let write = ctx.page.with_untracked(|page| page.state.is_open()).then(|| view! { <a class="button" href=ctx.url("write")>"Edit"</a> });
+    let open = use_context::<ProposalPageContext>().filter(|ctx| ctx.page.with_untracked(|page| page.state.is_open()));
+    let write = open.map(|ctx| view! { <a class="button" href=ctx.url("write")>"Edit"</a> });
     view! {
         <EmptyState
             icon="layers"

@@ -213,7 +213,7 @@ fn open_design(&MergeForm { summary, today, sorting, .. }: &MergeForm) -> Callba
     Effect::new(move || {
         if open.get() {
             // Fetches only the accepted page's code, so that the merge does not wait for that.
-            spawn_local(async { drop(proposal_parts::accepted_data(String::new(), 0).await) });
+            spawn_local(async { drop(proposal_parts::accepted_data(String::new(), 0, None).await) });
         }
     });
     Callback::new(move |MergeResult { rest, .. }| {

@@ -29,10 +29,15 @@ impl Place {
         Some(Self { team: (*team).to_owned(), design: (*design).to_owned(), proposal, view })
     }
 
+    pub fn is_architecture(&self) -> bool {
+        self.view == "architecture"
+    }
+
     /// Returns the proposal to show, or `None` for the design as it is now. A comment, a revision or a review under the design's own address
     /// is the first proposal's, also after the merge.
     pub fn wanted(&self, query: &ParamsMap) -> Option<i32> {
-        let is_latest = matches!(self.view.as_str(), "" | "write" | "read") && query.get_str("text").is_none_or(|text| text == "live");
+        let is_latest = (matches!(self.view.as_str(), "" | "write" | "read") || self.is_architecture())
+            && query.get_str("text").is_none_or(|text| text == "live");
         self.proposal.or((!is_latest || query.get_str("thread").is_some()).then_some(FIRST_PROPOSAL))
     }
 }

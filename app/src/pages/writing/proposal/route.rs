@@ -58,9 +58,10 @@ fn document_view(request: Request, routing: Routing) -> AnyView {
         Ok(match first.await {
             Ok(Document::Proposal(first)) => view! { <ProposalContent first=*first routing/> }.into_any(),
             Ok(Document::Accepted(design)) => {
+                let chunks = design.chunks();
                 let page = or_error(accepted_page(design, changed).await);
                 name_accepted(routing);
-                view! { <main class="page design" data-chunks="library">{page}</main> }.into_any()
+                view! { <main class="page design" data-chunks=chunks>{page}</main> }.into_any()
             }
             Ok(Document::Named(team, number)) => redirect(&team, number),
             Err(error) => view! { <main class="page"><ErrorView error page=true/></main> }.into_any(),
@@ -70,6 +71,7 @@ fn document_view(request: Request, routing: Routing) -> AnyView {
 }
 
 async fn load(Request { place, wanted, .. }: Request, query: ParamsMap) -> Result<Document> {
+    let is_architecture = place.is_architecture();
     let Place { team, design: name, view, .. } = place;
     if name.starts_with(|first: char| first.is_ascii_alphabetic()) {
         return Ok(Document::Named(team.clone(), backend::call(FindNamedDesign { team, name }).await?));
@@ -87,6 +89,6 @@ async fn load(Request { place, wanted, .. }: Request, query: ParamsMap) -> Resul
         return Ok(Document::Proposal(Box::new(load_proposal_data(team, me, page, &view, query).await?)));
     }
     add_preload_headers("library");
-    let loading = accepted_data(team, design).await?;
+    let loading = accepted_data(team, design, is_architecture.then_some(query)).await?;
     Ok(Document::Accepted(loading.await?))
 }

@@ -16,7 +16,7 @@ pub(super) fn built_line(standing: &Standing, steps: Steps) -> Option<AnyView> {
 
 pub(super) fn recheck_question(standing: &Standing, steps: Steps, proposing: Option<Proposing>) -> Option<AnyView> {
     let recheck = standing.recheck.as_ref().filter(|recheck| recheck.is_near())?;
-    let propose = proposing.filter(|proposing| proposing.allowed).map(|proposing| {
+    let propose = proposing.filter(|proposing| proposing.allowed.get_untracked()).map(|proposing| {
         view! { <button type="button" class="button compact" on:click=move |_| proposing.start(None)>"Propose a change"</button> }
     });
     let answers = steps.confirm.is_some().then(|| {

@@ -70,7 +70,7 @@ fn passage_actions(card: Card, history: Memo<PassageHistory>, is_placed: bool) -
         view! {
             <div class="line">
                 <button type="button" class="button compact" on:click=move |_| card.form.set(Some(Form::Question))>"Ask"</button>
-                {(margin.proposing.allowed && is_placed).then(|| view! {
+                {move || (margin.proposing.allowed.get() && is_placed).then(|| view! {
                     <button type="button" class="button compact" on:click=move |_| margin.proposing.start(Some(place().0))>"Propose a change here"</button>
                 })}
             </div>

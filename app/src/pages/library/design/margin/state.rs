@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use api::why::GetPassageHistory;
 use leptos::prelude::*;
 use model::bridge::events::TextEvent;
-use model::design::DesignPage;
-use model::ids::{ProposalId, ThreadId};
+use model::ids::ThreadId;
 use model::role::Permission;
 use model::selection::RawSelection;
 use model::why::{ExplainedText, PassageMark};
 use uuid::Uuid;
 
 use crate::components::{LoadedHistory, Refetchable, loaded_history, loaded_marks};
+use crate::pages::library::design::facts::LiveFacts;
 use crate::pages::library::design::propose_dialog::Proposing;
 
 #[derive(Clone, Copy)]
@@ -34,11 +34,12 @@ pub(in crate::pages::library::design) struct Margin {
     /// Each passage's distance from the top of the text, in px.
     pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
     selection: StoredValue<Option<RawSelection>>,
-    proposals: StoredValue<Vec<ProposalId>>,
+    facts: LiveFacts,
 }
 
 impl Margin {
-    pub fn new(team: String, design: &DesignPage, proposals: Vec<ProposalId>, proposing: Proposing) -> Self {
+    pub fn new(team: String, facts: LiveFacts, proposing: Proposing) -> Self {
+        let design = &facts.get_untracked().design;
         let (team, number, version, opened) = (StoredValue::new(team), design.number, design.version, RwSignal::new(None::<ThreadId>));
         let text = move || ExplainedText::Accepted { team: team.get_value(), number, version };
         Self {
@@ -54,7 +55,7 @@ impl Margin {
             asking_top: RwSignal::new(0),
             tops: RwSignal::new(BTreeMap::new()),
             selection: StoredValue::new(None),
-            proposals: StoredValue::new(proposals),
+            facts,
         }
     }
 
@@ -86,6 +87,6 @@ impl Margin {
     }
 
     pub fn has_proposal(self, id: Uuid) -> bool {
-        self.proposals.try_with_value(|proposals| proposals.contains(&ProposalId(id))) == Some(true)
+        self.facts.get_untracked().proposals.items.iter().any(|proposal| proposal.id.0 == id)
     }
 }

@@ -90,7 +90,7 @@ impl FindingClicks {
 
 #[component]
 pub(super) fn FindingButtons(actions: FindingActions, title: String) -> impl IntoView {
-    let clicks = expect_context::<FindingClicks>();
+    let Some(clicks) = use_context::<FindingClicks>() else { return ().into_any() };
     let has_buttons = actions.can_accept || !actions.answers.is_empty();
     let is_question = !actions.answers.is_empty();
     let position = Position { is_question, index: clicks.counts.get_value()[usize::from(is_question)] };

@@ -33,9 +33,17 @@ pub(super) fn RehearsalPanel(rehearsal: Option<FailureSimulation>, zones: Vec<Ar
 
 #[component]
 fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let margin = ctx.margin;
     let FailureSimulation { flows, end, exhibit, here, .. } = rehearsal;
+    let comment = use_context::<ProposalPageContext>().map(|ctx| comment_button(&ctx, &exhibit, &here));
+    view! {
+        {(!flows.is_empty()).then(|| view! { <EntryList entries=flows/> })}
+        <div class="line">{link_view(end, "button compact")} {comment}</div>
+    }
+    .into_any()
+}
+
+fn comment_button(ctx: &ProposalPageContext, exhibit: &str, here: &str) -> AnyView {
+    let (ctx, margin) = (*ctx, ctx.margin);
     let exhibit = StoredValue::new(format!("{exhibit}\n\n[See it in the diagram]({}{here})", ctx.url("architecture")));
     let navigate = StoredValue::new(use_navigate());
     // The comment is written beside the text.
@@ -46,13 +54,9 @@ fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
     };
     let may_comment = move || margin.user.may_discuss.get() && margin.composer.draft.with(Option::is_none);
     view! {
-        {(!flows.is_empty()).then(|| view! { <EntryList entries=flows/> })}
-        <div class="line">
-            {link_view(end, "button compact")}
-            <Show when=may_comment>
-                <button type="button" class="button compact" on:click=start_comment>"Add to a comment"</button>
-            </Show>
-        </div>
+        <Show when=may_comment>
+            <button type="button" class="button compact" on:click=start_comment>"Add to a comment"</button>
+        </Show>
     }
     .into_any()
 }
