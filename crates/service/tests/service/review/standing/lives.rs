@@ -20,6 +20,7 @@ use testkit::world::{SLUG, TEXT, World};
 use time::macros::offset;
 use time::{Date, Duration, OffsetDateTime};
 
+mod drawings;
 mod places;
 
 const DESIGNS: usize = 4;
@@ -40,6 +41,8 @@ struct Life {
     recheck: Option<Date>,
     /// An approved amendment.
     open: Option<ProposalId>,
+    /// Every reason that it was ever ended for.
+    reasons: Vec<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -56,6 +59,16 @@ fn say(day: Date) -> String {
 impl Life {
     fn mark(&self) -> String {
         format!("zq{}", ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"][usize::try_from(self.number).unwrap() % 10])
+    }
+
+    /// Returns the text of a version. Each design has a `gate`, and a component that only this version has.
+    fn text(&self, version: usize) -> String {
+        format!("{TEXT}\n```architecture\nsystem {}\nservice gate\nservice {}v{version}\n```\n", self.system(), self.mark())
+    }
+
+    /// Other designs name it, so unlike the mark it is no secret.
+    fn system(&self) -> String {
+        format!("Plant{}", self.number)
     }
 
     fn holds(&self) -> bool {
@@ -137,6 +150,7 @@ impl Story {
         let mut life = Life { number, ..Life::default() };
         let World { service, ada, bo, .. } = self.world.clone();
         service.call(&ada, RenameDesign { team: SLUG.into(), number, title: format!("Kestrel {}", life.mark()) }).await.unwrap();
+        self.world.write(&ada, proposal, &life.text(1)).await;
         self.world.send(proposal).await.unwrap();
         self.world.review(&bo, proposal, 1, Verdict::Approve).await.unwrap();
         let summary = self.write(&life);
@@ -149,7 +163,7 @@ impl Story {
         let world = self.world.clone();
         let change = CreateProposal { team: SLUG.into(), number: life.number, title: self.write(life), why: String::new() };
         let (proposal, _) = world.service.call(&world.ada, change).await.unwrap();
-        world.write(&world.ada, proposal, &format!("{TEXT}\nChange {}.\n", self.written)).await;
+        world.write(&world.ada, proposal, &life.text(life.merges.len() + 1)).await;
         world.send(proposal).await.unwrap();
         world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
         life.open = Some(proposal);
@@ -183,7 +197,10 @@ impl Story {
         let others: Vec<i32> =
             self.lives.iter().filter(|other| other.holds() && other.number != life.number).map(|other| other.number).collect();
         let successor = others.get(self.random.random_range(0..=others.len())).copied();
-        let (state, reason) = (if successor.is_some() { DesignState::Superseded } else { DesignState::Withdrawn }, self.write(life));
+        let state = if successor.is_some() { DesignState::Superseded } else { DesignState::Withdrawn };
+        // No other text has its last word.
+        let reason = format!("{} Because{}x.", self.write(life), self.written);
+        life.reasons.push(reason.clone());
         self.change_state(life, state, successor, &reason).await;
         (life.end, life.recheck) = (Some(Ending { day: self.today(), reason, successor }), None);
     }
@@ -289,6 +306,7 @@ async fn every_place_agrees_on_where_a_design_stands(db: PgPool) {
             story.pass(Duration::HOUR).await;
             story.create().await;
         }
+        drawings::accept_callers(&story).await;
         for _ in 0..STEPS {
             story.step(&seen).await;
             story.world.service.run_due_jobs().await.unwrap();

@@ -6,7 +6,7 @@ use api::designs::answers::DesignList;
 use api::designs::{BrowseDesigns, GetClearance, GetDecision, GetDesign, GetDesignCards, GetHistory, QueryDesigns};
 use api::home::GetHome;
 use api::proposals::DescribeProposal;
-use api::search::ListRelatedDesigns;
+use api::search::{ListRelatedDesigns, SearchTeams};
 use api::standing::GetStanding;
 use model::account::Caller;
 use model::decision::Lead;
@@ -20,8 +20,8 @@ use testkit::world::{SLUG, read};
 use super::{Life, Story};
 
 /// One person's view of the story.
-struct Reader<'a> {
-    story: &'a Story,
+pub struct Reader<'a> {
+    pub story: &'a Story,
     who: &'a Caller,
     /// Whether they read the restricted designs.
     is_trusted: bool,
@@ -35,11 +35,19 @@ pub async fn check_all(story: &Story) {
         }
         reader.check_lists().await;
         reader.check_search().await;
+        reader.check_reasons().await;
         reader.check_decisions().await;
         reader.check_home().await;
         reader.check_cards().await;
         reader.check_export().await;
     }
+    // These are the same for everybody who may see them.
+    let trusted = Reader { story, who: &story.world.bo, is_trusted: true };
+    trusted.check_map().await;
+    for life in &story.lives {
+        trusted.check_architecture(life).await;
+    }
+    check_sidebars(story).await;
     check_mail(story).await;
 }
 
@@ -49,7 +57,7 @@ fn text(words: &Words) -> String {
 }
 
 impl Story {
-    fn is_open_to_all(&self, number: i32) -> bool {
+    pub fn is_open_to_all(&self, number: i32) -> bool {
         self.lives.iter().any(|life| life.number == number && !life.is_restricted)
     }
 }
@@ -76,7 +84,7 @@ impl Reader<'_> {
     }
 
     /// Also checks that the answer has no word of a design that the reader cannot read.
-    async fn call<O: api::Operation>(&self, operation: O) -> O::Output
+    pub async fn call<O: api::Operation>(&self, operation: O) -> O::Output
     where
         service::Service: service::Handle<O>,
     {
@@ -169,6 +177,24 @@ impl Reader<'_> {
         }
     }
 
+    /// Every search finds a design by the reason for its present end, and by no earlier one.
+    async fn check_reasons(&self) {
+        for life in self.story.lives.iter().filter(|life| life.moved_to.is_none()) {
+            for reason in &life.reasons {
+                let word = reason.rsplit(' ').next().unwrap().trim_end_matches('.');
+                let is_found = self.may_read(life.number) && life.end.as_ref().is_some_and(|end| end.reason == *reason);
+                let ranked = self.call(SearchTeams { teams: vec![SLUG.into()], query: word.into(), exact: true }).await.items;
+                let line =
+                    ranked.iter().find(|row| row.design.number == life.number).map(|row| text(&Words::Marked(row.detail_html.clone())));
+                assert_eq!(line, self.notice(life).filter(|_| is_found).map(|notice| format!("{notice} {reason}")), "{life:?}");
+                let every_word = self.call(read::<QueryDesigns>(json!({ "team": SLUG, "search": word })).unwrap()).await;
+                let decisions = self.call(ListDecisionRows { search: word.into(), ..ListDecisionRows::default() }).await;
+                let counts = (json!(DesignList::from(every_word))["items"].as_array().unwrap().len(), decisions.page.items.len());
+                assert_eq!(counts, (usize::from(is_found), usize::from(is_found)), "{life:?}");
+            }
+        }
+    }
+
     async fn check_decisions(&self) {
         let rows = self.call(ListDecisionRows::default()).await.page.items;
         let entries = self.call(GetDecisionLog { after: None }).await.items;
@@ -227,10 +253,25 @@ impl Reader<'_> {
             let index = file("README.md");
             let line = index.lines().find(|line| line.starts_with(&format!("| D-{} |", life.number))).unwrap();
             assert!(line.contains(&format!("| {} |", notice.as_deref().unwrap_or(life.label()))), "{line}");
+            let own = file(&format!("designs/{:04}-kestrel-{}.md", life.number, life.mark()));
+            assert!(own.ends_with(&life.text(life.merges.len())), "{own}");
+            assert!(notice.as_ref().map_or_else(|| own.starts_with('#'), |notice| own.contains(&format!("\n> **{notice}**"))), "{own}");
             let first = file(&format!("quorum/D-{}-v1.md", life.number));
             let mark = notice.or_else(|| (life.merges.len() > 1).then(|| "Amended since.".into()));
             assert!(mark.map_or_else(|| !first.contains("\n> "), |mark| first.contains(&format!("\n> {mark}"))), "{first}");
         }
+    }
+}
+
+/// Ada has her draft and owns every design, so a re-check may ask her too. News needs nobody.
+async fn check_sidebars(story: &Story) {
+    let world = &story.world;
+    let asking = story.lives.iter().filter(|life| life.recheck.is_some()).count();
+    for (who, least, most) in [(&world.ada, 1, 1 + asking), (&world.bo, 0, 0), (&world.vi, 0, 0)] {
+        let home = world.service.call(who, GetHome { all_teams: false, rows: 0 }).await.unwrap();
+        let needs = home.rows.iter().filter(|row| row.section == Section::NeedsYou).count();
+        assert_eq!(world.service.get_me(who).await.unwrap().waiting as usize, needs, "{}: {:?}", who.name, home.rows);
+        assert!((least..=most).contains(&needs), "{}: {:?}", who.name, home.rows);
     }
 }
 
