@@ -31,7 +31,7 @@ pub use forms::field_draft::{FieldDraft, RoutedPath, on_stored_draft};
 pub use forms::form_dialog::FormDialog;
 pub use forms::prompt::{Prompt, Question};
 pub use gate::more::RowMore;
-pub use gate::panel::{GatePanel, RequirementRow, gate_headline, override_note};
+pub use gate::panel::{GatePanel, RequirementRow, dismissal_note, gate_headline, override_note, override_notes};
 pub use gate::policy_form::PolicyForm;
 pub use gate::question_row::QuestionRow;
 pub use lists::incomplete::IncompleteNotice;

@@ -1,8 +1,9 @@
 // Merge rules: set for a team, changed for a design, overridden for a revision and recorded in the decision.
-import { confirmMerge, openRecord } from '../fixtures/pages/merge.ts'
+import { confirmMerge, mergeDialog, openRecord } from '../fixtures/pages/merge.ts'
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { act, hydrated, openChecks } from '../fixtures/pages/proposal.ts'
+import { button, openCard } from '../fixtures/pages/points.ts'
 import { callAs } from '../fixtures/clients/rpc.ts'
 
 test('an admin sets the merge rules for the team and for one design', async ({ team }) => {
@@ -55,10 +56,23 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await judge('approve', 'Twice will do.')
   await expect(gate).toContainText('Nothing left to do')
 
+  await team.restClient(reviewer).comment(proposal, 'twice', 'Who pays for the disk?', 'blocking')
+  await open(page, review)
+  const objection = await openCard(page, 'Who pays for the disk?')
+  await objection.getByText('Dismiss', { exact: true }).click()
+  await expect(button(objection, 'Resolve')).toHaveCount(0)
+  await expect(objection.getByLabel('Mark as')).toHaveCount(0)
+  await objection.getByLabel(/^Why can revision 1 merge anyway/).fill('Finance has agreed.')
+  await button(objection, 'Dismiss comment').click()
+  await expect(objection).toContainText(/Dismissed by Ada Admin.*Finance has agreed/)
+
+  const dismissal = /Rita Reviewer’s blocking comment was dismissed by Ada Admin.*Finance has agreed/
   await act(page, 'Merge')
+  await expect(mergeDialog(page)).toContainText(dismissal)
   await confirmMerge(page)
   await openRecord(page)
-  await page.getByRole('region', { name: 'Things left' }).getByText('Nothing left to do').click()
+  await expect(page.getByRole('region', { name: 'Dissent' })).toContainText(dismissal)
+  await page.getByRole('region', { name: 'Things left' }).getByText('Everything else').click()
   await expect(page.getByRole('region', { name: 'Things left' })).toContainText('The audit is tomorrow.')
 })
 

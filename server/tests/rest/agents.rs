@@ -33,7 +33,9 @@ async fn an_agent_answers_and_sends_but_never_resolves_approves_or_merges(db: Pg
     mcp::call(&world.server, &agent.token, "answer", json!({ "thread": suggestion, "accept": edition })).await.unwrap();
     mcp::call(&world.server, &agent.token, "answer", json!({ "thread": point, "outcome": "done" })).await.unwrap();
     assert_eq!(agent.post(&format!("/threads/{point}/comments"), json!({ "outcome": "agreed" })).await.status, 422);
-    assert_eq!(agent.post(&format!("/threads/{point}/resolve"), json!({ "resolved": true })).await.status, 403);
+    for author in [&agent, &world.ada] {
+        assert_eq!(author.post(&format!("/threads/{point}/resolve"), json!({ "resolved": true })).await.status, 403);
+    }
     agent.post(&of("revisions"), json!({})).await.assert_ok();
     assert_eq!(world.text(&id).await, TEXT.replace("One table", "A log"));
     assert_eq!(world.threads(&id).await.iter().map(|thread| thread["state"].clone()).collect::<Vec<_>>(), ["answered", "answered"]);

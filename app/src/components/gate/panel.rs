@@ -1,7 +1,7 @@
 //! The gate in full, as a merge and its decision show it: each requirement with its state, the reason and who can meet it.
 
 use leptos::prelude::*;
-use model::gate::{Gate, Override, Requirement, RequirementStatus};
+use model::gate::{DismissedComment, Gate, Override, Requirement, RequirementStatus};
 use model::invisible::spell_out;
 
 use crate::components::{Icon, Timestamp};
@@ -58,7 +58,8 @@ pub fn RequirementRow(
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
-    let Requirement { name, state, why, who, overridden, until } = requirement.for_page();
+    let notes = override_notes(&requirement, past);
+    let Requirement { name, state, why, who, until, .. } = requirement.for_page();
     let (word, icon, status_text) = match state {
         RequirementStatus::Unmet => ("unmet", "circle-dot", "Not met"),
         RequirementStatus::Overridden => ("overridden", "shield", "Overridden"),
@@ -73,7 +74,7 @@ pub fn RequirementRow(
                 <p>{why}</p>
                 {until.map(|at| view! { <p>"For you, that is " <Timestamp at record=true/> "."</p> })}
                 {(!who.is_empty()).then(|| view! { <p class="muted">{who}</p> })}
-                {overridden.map(|applied| override_note(applied, past))}
+                {notes}
                 {children.map(|children| children())}
             </div>
         </li>
@@ -81,11 +82,24 @@ pub fn RequirementRow(
     .into_any()
 }
 
-/// Says who overrode a requirement, when and why.
-pub fn override_note(Override { by, reason, at }: Override, record: bool) -> impl IntoView {
+/// Says who overrode a requirement or dismissed each of its comments, when and why.
+pub fn override_notes(requirement: &Requirement, record: bool) -> Vec<AnyView> {
+    if requirement.dismissed.is_empty() {
+        return Vec::from_iter(requirement.overridden.clone().map(|applied| override_note("Overridden".into(), applied, record)));
+    }
+    requirement.dismissed.iter().map(|comment| dismissal_note(comment, record)).collect()
+}
+
+pub fn dismissal_note(DismissedComment { starter, dismissal, .. }: &DismissedComment, record: bool) -> AnyView {
+    override_note(format!("{}’s blocking comment was dismissed", starter.name), dismissal.clone(), record)
+}
+
+/// Continues `what` with "by Di, today: “reason”".
+pub fn override_note(what: String, Override { by, reason, at }: Override, record: bool) -> AnyView {
     view! {
         <p class="gate-override">
-            "Overridden by " <strong>{by.name}</strong> ", " <Timestamp at record/> ": " <q>{spell_out(&reason)}</q>
+            {what + " by "} <strong>{by.name}</strong> ", " <Timestamp at record/> ": " <q>{spell_out(&reason)}</q>
         </p>
     }
+    .into_any()
 }

@@ -4,6 +4,7 @@ mod actions;
 mod assign;
 mod attach;
 mod comment;
+mod dismiss;
 mod edit_history;
 mod kind;
 mod line;
@@ -33,6 +34,7 @@ use self::suggestion::SuggestionView;
 use self::tools::CardTools;
 use super::margin::{MarginState, point_mark};
 use super::outbox::FailedActs;
+use crate::components::override_note;
 
 /// A card in the rail. It stays mounted when its thread changes, so that a half-written reply is not lost.
 #[component]
@@ -78,6 +80,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
             <CarriedChanges thread/>
             {move || card.read().status.clone().map(|(class, text)| view! { <p class=class>{text}</p> })}
             {move || thread.with(is_agreed_but_blocking).then(|| view! { <p class="thread-status">"Settled, but still blocking until it is resolved"</p> })}
+            {move || thread.read().dismissed.clone().map(|dismissal| override_note("Dismissed".into(), dismissal, false))}
             <Show when=move || card.read().failed_acts != 0><FailedActs thread=id/></Show>
             <AttachHere thread/>
             <Show when=move || card.read().user.may_discuss>
@@ -95,5 +98,5 @@ fn is_on_control(event: &MouseEvent) -> bool {
 
 fn is_agreed_but_blocking(thread: &Thread) -> bool {
     let is_agreed = thread.meeting_outcome().is_some_and(|comment| comment.outcome == Some(Outcome::Agreed));
-    is_agreed && thread.kind == Kind::Blocking && thread.resolved.is_none()
+    is_agreed && thread.kind == Kind::Blocking && thread.resolved.is_none() && thread.dismissed.is_none()
 }

@@ -50,7 +50,12 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
     // Quorum does not know who objected to an imported decision, or which risks were taken.
     let is_reviewed = decision.imported.is_none();
     let has_risks = is_reviewed || !decision.accepted_risks.is_empty();
-    let review = is_reviewed.then(|| view! { <DissentSection votes=decision.votes.clone() awaited=decision.awaited.clone()/> <VotesSection votes=decision.votes.clone() authors=decision.authors.clone()/> });
+    let review = is_reviewed.then(|| {
+        view! {
+            <DissentSection votes=decision.votes.clone() awaited=decision.awaited.clone() gate=decision.gate.clone()/>
+            <VotesSection votes=decision.votes.clone() authors=decision.authors.clone()/>
+        }
+    });
     let gate = is_reviewed.then(|| view! { <GatePanel gate=decision.gate.clone() past=true/> });
     let pictures = decision.pictures_hash.clone();
     let pictures =

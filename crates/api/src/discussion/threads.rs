@@ -114,10 +114,15 @@ operations! {
     /// Adds or removes a reaction to a comment. Role: commenter.
     React { comment: CommentId, reaction: Reaction, on: bool } -> (), rpc: "/rpc/threads/react", continue_as: true;
 
-    /// Changes a thread's kind. Role: admin, or commenter for a thread that they started.
+    /// Changes a thread's kind. Role: commenter for a thread that they started, or admin for one that is not blocking.
     SetThreadKind { thread: ThreadId, kind: Kind } -> (), rpc: "/rpc/threads/change_kind", continue_as: true;
 
-    /// Resolves or reopens a thread. Role: commenter. Conflicts: `undecided`.
+    /// Takes a blocking thread off the gate, with a reason that stays on record. A new revision ends that, unless the thread's starter has
+    /// left or is a machine. Role: admin. Conflicts: `not-newest-revision`, `nothing-to-override`.
+    DismissThread { thread: ThreadId, revision: i32, reason: String } -> (),
+        rpc: "/rpc/threads/dismiss", continue_as: true, limit: LongForm;
+
+    /// Resolves or reopens a thread. Before the merge, only its starter resolves a blocking thread. Role: commenter. Conflicts: `undecided`.
     #[derive(ToSchema)]
     #[schema(as = ThreadResolution, description = "Whether a thread is resolved.")]
     ResolveThread {
@@ -128,7 +133,7 @@ operations! {
         resolved: bool,
     } -> (), rpc: "/rpc/threads/resolve", continue_as: true, rest: {
         route: Post("/threads/{thread}/resolve"), id: "resolve_thread", tag: "threads",
-        summary: "Resolve or reopen a thread. This also ticks off a follow-up.",
+        summary: "Resolve or reopen a thread. This also ticks off a follow-up. Before the merge, only its starter can resolve a blocking thread.",
         conflicts: Some("`undecided`: accept or reject the suggestion; `not-open`; `archived`"),
     };
 

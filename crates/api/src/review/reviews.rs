@@ -118,7 +118,8 @@ operations! {
     DismissReview { review: ReviewId, reason: String } -> (), rpc: "/rpc/reviews/dismiss", continue_as: true, limit: LongForm;
 
     /// Overrides a requirement that depends on people's judgement, with a reason that stays on record. A later objection or a new revision
-    /// ends the override. Role: admin. Conflicts: `not-newest-revision`, `nothing-to-override`.
+    /// ends the override. Overriding the blocking threads dismisses each of them.
+    /// Role: admin. Conflicts: `not-newest-revision`, `nothing-to-override`.
     OverrideRequirement {
         proposal: ProposalId,
         revision: i32,

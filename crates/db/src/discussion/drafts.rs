@@ -130,6 +130,7 @@ pub async fn list(
             resolved: row.withdrawn.then(|| (by.clone(), row.created_at)),
             by,
             created: row.created_at,
+            dismissed: None,
             answered: None,
             assignee: None,
             due: None,

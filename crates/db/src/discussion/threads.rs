@@ -2,6 +2,7 @@
 
 use model::account::Person;
 use model::anchor::{AnchorRange, Passage};
+use model::gate::Override;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::thread::{Kind, TurnState};
 use sqlx::PgExecutor;
@@ -10,10 +11,12 @@ use time::{Date, OffsetDateTime};
 
 use crate::Writer;
 
+mod dismissals;
 mod later;
 mod list;
 mod turns;
 
+pub use dismissals::{dismiss, end_dismissal, end_dismissals, lapse_dismissals};
 pub use later::{LaterRow, list_after, move_to_proposal};
 pub use list::{count_open, filter_orphaned, list_by_ids, list_by_proposal};
 pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};
@@ -86,6 +89,8 @@ pub struct ThreadRow {
     pub created: OffsetDateTime,
     /// Who resolved it and when.
     pub resolved: Option<(Person, OffsetDateTime)>,
+    /// Set if an admin has taken it off the gate.
+    pub dismissed: Option<Override>,
     /// Who marked it as answered.
     pub answered: Option<Person>,
     /// The assignee, as long as they are in the team.
@@ -122,11 +127,13 @@ pub async fn find(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Opt
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
+            threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
         left join accounts as answerers on answerers.id = threads.answered_by
+        left join accounts as admins on admins.id = threads.dismissed_by
         left join members on members.team = threads.team and members.account = threads.assignee
         left join accounts as assignees on assignees.id = members.account
         where threads.id = $1
@@ -216,9 +223,14 @@ pub async fn move_to_accepted(db: &mut Writer, thread: ThreadId, range: Option<&
     Ok(())
 }
 
+/// Another kind ends a dismissal.
 pub async fn update_kind(db: &mut Writer, thread: ThreadId, kind: Kind) -> sqlx::Result<()> {
-    sqlx::query!("update threads set kind = $2 where id = $1", thread.0, kind.as_str()).execute(&mut **db).await?;
-    Ok(())
+    let query = sqlx::query!(
+        "update threads set kind = $2, dismissed_by = null, dismiss_reason = null, dismissed_at = null where id = $1 and kind <> $2",
+        thread.0,
+        kind.as_str(),
+    );
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Deletes a thread that has no comments.

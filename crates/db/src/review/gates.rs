@@ -5,14 +5,14 @@ use std::collections::HashMap;
 use model::account::Person;
 use model::approval::{AcceptedSnapshot, EditorialRevision, RevisionSnapshot};
 use model::conflict::ConflictFacts;
-use model::gate::{Override, RequirementName};
+use model::gate::{DismissedComment, Override, RequirementName};
 use model::ids::{AccountId, ProposalId};
 use model::practice::{Answer, Checklists};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
 
-use self::columns::{AnswerColumns, Outline, OverrideColumns, SenderColumns, Who};
+use self::columns::{AnswerColumns, DismissalColumns, Outline, OverrideColumns, SenderColumns, Who};
 use crate::batch::column;
 use crate::returned_edits::Sender;
 use crate::revisions::Stored;
@@ -55,8 +55,9 @@ pub struct GateRows {
     pub senders: Vec<Sender>,
     /// The reviewers that it waits for, in the order requested.
     pub awaited: Vec<Person>,
-    /// The number of open blocking threads per creator, by their oldest thread.
+    /// The number of open blocking threads per creator, by their oldest thread. It leaves out the dismissed ones.
     pub blocking: Vec<(Person, usize)>,
+    pub dismissed: Vec<DismissedComment>,
     /// The team's.
     pub checklists: Checklists,
     /// With their question ids, newest first.
@@ -91,6 +92,7 @@ pub async fn load(db: impl PgExecutor<'_>, wanted: &[Wanted]) -> sqlx::Result<Ha
             senders: each(row.senders).map(SenderColumns::decode).collect(),
             awaited: each(row.awaited).map(Who::decode).collect(),
             blocking: each(row.blocking).map(|(by, count)| (by.decode(), count)).collect(),
+            dismissed: each(row.dismissed).map(DismissalColumns::decode).collect(),
             checklists: row.checklists.0,
             answers: each(row.answers).map(AnswerColumns::decode).collect::<sqlx::Result<_>>()?,
         };

@@ -64,11 +64,21 @@ select wanted.id as "id!", newest.created_at as "sent_at?",
         from (
             select created_by, count(*), min(created_at) as first
             from threads
-            where proposal = wanted.id and resolved_at is null and kind = 'blocking'
+            where proposal = wanted.id and resolved_at is null and kind = 'blocking' and dismissed_at is null
             group by created_by
         ) as begun
         left join accounts on accounts.id = begun.created_by
     ) as "blocking?: Json<Vec<(Who, usize)>>",
+    (
+        select json_agg(json_build_object(
+            'thread', threads.id, 'starter', json_build_array(starters.id, starters.name),
+            'by', json_build_array(admins.id, admins.name), 'reason', threads.dismiss_reason, 'at', threads.dismissed_at
+        ) order by threads.dismissed_at, threads.id)
+        from threads
+        left join accounts as starters on starters.id = threads.created_by
+        left join accounts as admins on admins.id = threads.dismissed_by
+        where threads.proposal = wanted.id and threads.resolved_at is null and threads.dismissed_at is not null
+    ) as "dismissed?: Json<Vec<DismissalColumns>>",
     own.checklists as "checklists!: Json<Checklists>",
     (
         select json_agg(json_build_object(

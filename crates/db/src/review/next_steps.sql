@@ -75,7 +75,7 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", proposa
             order by points.first
         )
         from (
-            select created_by, assignee, answered_at is not null as is_answered, kind = 'blocking' as is_blocking,
+            select created_by, assignee, answered_at is not null as is_answered, kind = 'blocking' and dismissed_at is null as is_blocking,
                 exists (select from drafts where thread = threads.id and account = $2 and outcome in ('done', 'wont_do')) as has_own_answer,
                 exists (select from shared_answers where thread = threads.id and sees_answer(shared_answers, $2)) as has_shared_answer,
                 count(*), min(created_at) as first

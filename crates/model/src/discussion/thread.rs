@@ -19,6 +19,7 @@ pub use turn::TurnState;
 use super::reaction::ReactionSummary;
 use super::suggestion::Suggestion;
 use crate::account::Person;
+use crate::gate::Override;
 use crate::ids::{CommentId, ProposalId, ThreadId};
 use crate::revision::ComparisonSide;
 
@@ -136,6 +137,10 @@ pub struct Thread {
     pub revision: Option<i32>,
     /// `None` while it is open.
     pub resolved: Option<Resolution>,
+    /// Set if it is blocking, and an admin has taken it off the gate.
+    pub dismissed: Option<Override>,
+    /// Whether it is somebody else's blocking comment before the merge, which the caller can neither resolve nor mark differently.
+    pub is_locked: bool,
     /// The person who answered it. Once its starter is satisfied, the person who had resolved it or decided its suggestion.
     pub answered: Option<Person>,
     pub assignee: Option<Person>,
@@ -176,6 +181,8 @@ impl Thread {
             quote,
             revision,
             resolved,
+            dismissed,
+            is_locked,
             answered,
             assignee,
             due,
@@ -189,6 +196,7 @@ impl Thread {
         (*id, *draft, *kind, *revision, *yours, *in_review, *number)
             == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review, other.number)
             && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
+            && (dismissed, is_locked) == (&other.dismissed, &other.is_locked)
             && (quote, part, suggestion, comments) == (&other.quote, &other.part, &other.suggestion, &other.comments)
     }
 
@@ -330,6 +338,8 @@ mod tests {
             quote: String::new(),
             revision: None,
             resolved: None,
+            dismissed: None,
+            is_locked: false,
             answered: None,
             assignee: None,
             due: None,

@@ -19,7 +19,7 @@
 //! | a thread is resolved or reopened, or a suggestion is decided | | the person who did it, in that thread |
 //! | someone is asked to take a look | that person, as a mention | |
 //! | they open it | | that person |
-//! | an admin dismisses a review | its reviewer | |
+//! | an admin dismisses a review or a blocking comment | its writer | |
 //! | a guest answers | the person who shared the revision | |
 //! | an admin makes themselves a reader of a restricted design | its readers | |
 //! | a member asks for access to a restricted design | its readers who are editors | |
@@ -303,7 +303,7 @@ pub struct InboxDetail {
     /// Whether a nudge says that a file's commits have become a draft.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub synced: bool,
-    /// Whether an admin has dismissed the user's review. `quote` has the reason.
+    /// Whether an admin has dismissed the user's review or, with `comments`, so many of their blocking comments. `quote` has the reason.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub dismissed: bool,
     /// Whether a request for access stands for an invitation that could not let its person in.

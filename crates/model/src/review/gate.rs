@@ -17,6 +17,7 @@ use crate::proposal::ProposalState;
 
 mod approved;
 mod architecture;
+mod blocking;
 mod comment_time;
 mod need_details;
 mod needs;
@@ -24,6 +25,7 @@ mod owners;
 mod practices;
 mod requirements;
 
+pub use blocking::DismissedComment;
 pub use comment_time::CommentTimeFacts;
 pub use needs::Need;
 
@@ -47,6 +49,8 @@ pub struct Requirement {
     pub who: String,
     /// An admin's override for this revision, even if it is no longer needed.
     pub overridden: Option<Override>,
+    /// The open blocking comments that an admin has taken off the gate, oldest dismissal first. Empty for other requirements.
+    pub dismissed: Vec<DismissedComment>,
     /// When it will be met, if only time is missing.
     #[serde(with = "time::serde::rfc3339::option")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<String>"))]
@@ -223,8 +227,10 @@ pub struct GateFacts {
     pub comment_time: Option<CommentTimeFacts>,
     /// The reviewers that the newest revision is waiting for.
     pub awaited_reviewers: Vec<Person>,
-    /// The people who started open blocking threads, with the number of threads each.
+    /// The people who started open blocking threads that are not dismissed, with the number of threads each.
     pub blocking: Vec<(Person, usize)>,
+    /// The other open blocking threads, oldest dismissal first.
+    pub dismissed: Vec<DismissedComment>,
     /// The design's practice questions; `None` if it has no kind.
     pub practices: Option<Vec<QuestionStatus>>,
     /// Labels of the newest revision's architecture errors that are neither fixed nor accepted; `None` if it has no architecture.
@@ -320,7 +326,7 @@ impl Gate {
             approved::approved(facts),
             owners::owners_approved(facts),
             requirements::no_changes_requested(facts),
-            requirements::no_blocking_thread(facts),
+            blocking::no_blocking_thread(facts),
             architecture::no_architecture_error(facts),
             requirements::text_as_revised(facts),
             requirements::base_current(facts),
@@ -352,7 +358,7 @@ impl Requirement {
     /// Applies an admin's override, if there is one.
     fn with_override(mut self, facts: &GateFacts) -> Self {
         let entry = facts.overrides.iter().find(|(name, _)| *name == self.name && name.can_be_overridden());
-        self.overridden = entry.map(|(_, entry)| entry.clone());
+        self.overridden = entry.map(|(_, entry)| entry.clone()).or(self.overridden);
         if self.overridden.is_some() && self.state == RequirementStatus::Unmet {
             self.state = RequirementStatus::Overridden;
             self.who.clear();

@@ -13,6 +13,7 @@ use crate::{Error, Result, Service};
 mod answers;
 mod ask;
 pub(crate) mod assign;
+pub(crate) mod blocking;
 mod chosen_ids;
 mod conclude;
 mod context;

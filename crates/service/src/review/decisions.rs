@@ -6,7 +6,7 @@ use db::decode::former_member;
 use model::account::{Caller, Person};
 use model::decision::{Correction, Decision, DecisionSummary, Exchange, Summary, corrections_of};
 use model::erasure::mask;
-use model::gate::Gate;
+use model::gate::{Gate, Requirement};
 use model::ids::{AccountId, DesignId, ThreadId};
 use model::page::Page;
 use model::review::ReviewStatus;
@@ -166,7 +166,7 @@ impl Service {
         mask_erased_names(row);
         let voters = row.votes.iter_mut().flat_map(|vote| [Some(&mut vote.by), dismisser(&mut vote.standing)]).flatten();
         let commenters = row.settled.iter_mut().flat_map(|thread| [&mut thread.by, &mut thread.resolver, &mut thread.last.by]);
-        let overriders = row.gate.iter_mut().filter_map(|requirement| requirement.overridden.as_mut()).map(|overridden| &mut overridden.by);
+        let overriders = row.gate.iter_mut().flat_map(named_in_overrides);
         let answers = row.practices.iter_mut().flat_map(|question| &mut question.answers).map(|answer| &mut answer.by);
         let writers = row.authors.iter_mut().chain(&mut row.suggesters);
         let mut named: Vec<&mut Person> = voters.chain(commenters).chain(writers).chain(overriders).chain(answers).collect();
@@ -202,6 +202,11 @@ fn mask_erased_names(row: &mut db::decisions::DecisionRow) {
 
 fn threads_of(row: &db::decisions::DecisionRow) -> Vec<ThreadId> {
     row.settled.iter().map(|one| one.thread).chain(row.risks.iter().map(|one| one.thread)).collect()
+}
+
+fn named_in_overrides(requirement: &mut Requirement) -> impl Iterator<Item = &mut Person> {
+    let dismissed = requirement.dismissed.iter_mut().flat_map(|comment| [&mut comment.starter, &mut comment.dismissal.by]);
+    dismissed.chain(requirement.overridden.as_mut().map(|overridden| &mut overridden.by))
 }
 
 /// Returns who dismissed a vote, if anyone did.

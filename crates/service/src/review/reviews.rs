@@ -26,7 +26,7 @@ mod board;
 mod carry_forward;
 mod decline;
 mod incoming;
-mod overrides;
+pub(crate) mod overrides;
 mod request_note;
 mod viewed;
 mod withdraw;

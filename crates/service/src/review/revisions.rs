@@ -22,6 +22,7 @@ use rooms::CommittedText;
 use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::mentions::MentionGroup;
+use crate::discussion::threads::blocking::lapse_dismissals;
 use crate::discussion::threads::publish::publish_answers;
 use crate::library::designs::title;
 use crate::library::history::Event;
@@ -187,6 +188,7 @@ async fn insert_or_find(
     };
     db::revisions::insert(&mut change.tx, new).await?;
     db::context::mark_in_review(&mut change.tx, context.proposal).await?;
+    lapse_dismissals(change, context.proposal).await?;
     Ok((number, true))
 }
 

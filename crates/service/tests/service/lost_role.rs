@@ -162,6 +162,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     react: React { comment: scene.id("comments").await, reaction: Reaction::ThumbsUp, on: true }, after scene.own_thread();
     set_thread_kind: SetThreadKind { thread: scene.id("threads").await, kind: Blocking }, after scene.own_thread();
     resolve_thread: ResolveThread { thread: scene.id("threads").await, resolved: true }, after scene.own_thread();
+    dismiss_thread: api::threads::DismissThread { thread: scene.id("threads").await, revision: 1, reason: "Away.".into() },
+        after scene.world.start_thread(&scene.world.bo, scene.proposal, "twice", Blocking);
     assign_thread: AssignThread { thread: scene.id("threads").await, to: Some(scene.world.cy.account) }, after scene.own_thread();
     discard_draft: DiscardDraft { thread: scene.id("drafts").await }, after scene.own_draft();
     publish_draft: PublishDraft { thread: scene.id("drafts").await }, after scene.own_draft();

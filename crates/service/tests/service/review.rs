@@ -1,5 +1,6 @@
 //! Revisions, reviews and the decision.
 
+mod blocking;
 mod co_authors;
 mod code_host_addresses;
 mod comment_time;

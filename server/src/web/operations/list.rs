@@ -298,6 +298,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::threads::React>(),
     Entry::of::<api::threads::Reply>(),
     Entry::of::<api::threads::ResolveThread>(),
+    Entry::of::<api::threads::DismissThread>(),
     Entry::of::<api::threads::SetThreadKind>(),
     Entry::of::<api::threads::StartThread>(),
     Entry::of::<api::timelines::GetPassageAuthors>(),

@@ -229,6 +229,9 @@ fn threads() -> Vec<Row> {
         function("threads/wordings", Read, "shows Why kestrels?", |ids| form(&[("comment", &ids.comment)])),
         function("threads/react", Discuss, "done", |ids| Body::Json(json!({ "comment": ids.comment, "reaction": "eyes", "on": true }))),
         // Only the thread's author or an admin.
+        function("threads/dismiss", Administer, "invalid reason", |ids| {
+            form(&[("thread", &ids.thread), ("revision", "1"), ("reason", "")])
+        }),
         function("threads/change_kind", Administer, "done", |ids| form(&[("thread", &ids.thread), ("kind", "nit")])),
         function("threads/change_kind", Discuss, "done", |ids| form(&[("thread", &ids.own_thread), ("kind", "nit")])),
     ]

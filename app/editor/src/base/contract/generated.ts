@@ -408,6 +408,9 @@ export type DiagramParts = {
   parts: string;
 };
 
+/** A blocking comment that is open, and that an admin has taken off the gate. */
+export type DismissedComment = { thread: ThreadId; starter: Person; dismissal: Override };
+
 /** What typing does: nothing, edit the shared text, or suggest an edit. */
 export type EditorMode = "reading" | "writing" | "suggesting";
 
@@ -1149,6 +1152,8 @@ export type Requirement = {
   who: string;
   /** An admin's override for this revision, even if it is no longer needed. */
   overridden: Override | null;
+  /** The open blocking comments that an admin has taken off the gate, oldest dismissal first. Empty for other requirements. */
+  dismissed: Array<DismissedComment>;
   /** When it will be met, if only time is missing. */
   until: string | null;
 };
@@ -1681,6 +1686,10 @@ export type Thread = {
   revision: number | null;
   /** `None` while it is open. */
   resolved: Resolution | null;
+  /** Set if it is blocking, and an admin has taken it off the gate. */
+  dismissed: Override | null;
+  /** Whether it is somebody else's blocking comment before the merge, which the caller can neither resolve nor mark differently. */
+  is_locked: boolean;
   /** The person who answered it. Once its starter is satisfied, the person who had resolved it or decided its suggestion. */
   answered: Person | null;
   assignee: Person | null;

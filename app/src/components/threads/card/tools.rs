@@ -1,4 +1,4 @@
-//! The last row of the active card: Reply, Resolve, Follow-up and the thread's kind.
+//! The last row of the active card: Reply, Resolve, Follow-up, Dismiss and the thread's kind.
 
 use api::threads::ResolveThread;
 use leptos::ev::MouseEvent;
@@ -8,6 +8,7 @@ use model::thread::{PointState, Thread};
 
 use super::actions::{key_if_active, takes_answer};
 use super::assign::AssignForm;
+use super::dismiss::DismissForm;
 use super::kind::KindPicker;
 use super::reply::{ReplyBox, draft_key};
 use crate::components::forms::field_draft::on_stored_draft;
@@ -37,9 +38,14 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let is_new = move || thread.with(Thread::is_provisional);
     let is_plain = move || thread.with(|thread| thread.suggestion.is_none());
     let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
-    let may_change_kind = move || is_plain() && (thread.with(Thread::is_started_by_caller) || margin.user.is_admin.get());
+    let is_locked = move || thread.with(|thread| thread.is_locked);
+    let may_change_kind = move || is_plain() && !is_locked() && (thread.with(Thread::is_started_by_caller) || margin.user.is_admin.get());
     // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
-    let may_resolve = move || thread.with(|thread| !thread.draft && !thread.is_open_suggestion()) && state.get() != PointState::ToCheck;
+    let may_resolve = move || {
+        thread.with(|thread| !thread.draft && !thread.is_open_suggestion())
+            && state.get() != PointState::ToCheck
+            && !(is_locked() && is_open())
+    };
     view! {
         <Show when=move || is_folded.get() && is_active.get()>
             <button
@@ -57,6 +63,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
                 <Show when=move || !thread.with(|thread| thread.draft)><ReplyBox thread has_reply/></Show>
                 <Show when=may_resolve><ResolveButton thread has_buttons/></Show>
                 <Show when=move || is_open() && is_plain() && margin.user.is_editor.get()><AssignForm thread/></Show>
+                <Show when=is_locked><DismissForm thread/></Show>
                 <Show when=may_change_kind><KindPicker thread/></Show>
             </div>
         </Show>

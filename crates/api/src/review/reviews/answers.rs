@@ -1,6 +1,6 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
-use model::gate::{Gate, Override, Requirement};
+use model::gate::{DismissedComment, Gate, Override, Requirement};
 use model::ids::ReviewId;
 use model::review::{Review, ReviewBoard, ReviewStatus};
 use serde::{Deserialize, Serialize};
@@ -54,6 +54,9 @@ pub struct RequirementState {
     pub who: String,
     /// The admin's override for this revision, if any.
     pub overridden: Option<OverrideState>,
+    /// For `no_blocking_thread`: the open blocking threads that an admin has dismissed. If that is all of them, `overridden` is the last.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dismissed: Vec<DismissedThread>,
     /// For `comment_time` while it runs: when it ends, in RFC 3339 format.
     #[serde(default, with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
@@ -63,9 +66,23 @@ pub struct RequirementState {
 impl From<Requirement> for RequirementState {
     fn from(requirement: Requirement) -> Self {
         let met = requirement.passes();
-        let Requirement { name, state, why, who, overridden, until } = requirement;
-        let overridden = overridden.map(|Override { by, reason, at }| OverrideState { by: by.name, reason, at });
-        Self { name: word(name), met, state: word(state), why, who, overridden, until }
+        let Requirement { name, state, why, who, overridden, dismissed, until } = requirement;
+        let overridden = overridden.map(OverrideState::from);
+        Self { name: word(name), met, state: word(state), why, who, overridden, dismissed: all(dismissed), until }
+    }
+}
+
+/// A blocking thread that an admin has taken off the gate.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DismissedThread {
+    pub thread: Uuid,
+    pub started_by: PersonRef,
+    pub dismissal: OverrideState,
+}
+
+impl From<DismissedComment> for DismissedThread {
+    fn from(DismissedComment { thread, starter, dismissal }: DismissedComment) -> Self {
+        Self { thread: thread.0, started_by: starter.into(), dismissal: dismissal.into() }
     }
 }
 
@@ -80,6 +97,12 @@ pub struct OverrideState {
     #[serde(with = "time::serde::rfc3339")]
     #[schema(value_type = String)]
     pub at: time::OffsetDateTime,
+}
+
+impl From<Override> for OverrideState {
+    fn from(Override { by, reason, at }: Override) -> Self {
+        Self { by: by.name, reason, at }
+    }
 }
 
 /// A proposal's reviews, and whom it waits for.

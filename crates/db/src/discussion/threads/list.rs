@@ -1,6 +1,7 @@
 //! Lists of threads for a proposal's page, an accepted text and the gate.
 
 use model::anchor::{AnchorRange, Passage, Surroundings};
+use model::gate::Override;
 use model::ids::{ProposalId, ThreadId};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -37,6 +38,10 @@ pub(super) struct ThreadColumns {
     pub(super) assignee_name: Option<String>,
     pub(super) due: Option<Date>,
     pub(super) number: Option<i32>,
+    pub(super) dismissed_at: Option<OffsetDateTime>,
+    pub(super) dismiss_reason: Option<String>,
+    pub(super) admin: Option<Uuid>,
+    pub(super) admin_name: Option<String>,
 }
 
 impl ThreadColumns {
@@ -59,6 +64,11 @@ impl ThreadColumns {
             by: person(self.by, self.by_name),
             created: self.created_at,
             resolved: self.resolved_at.map(|at| (person(self.resolver, self.resolver_name), at)),
+            dismissed: self.dismissed_at.zip(self.dismiss_reason).map(|(at, reason)| Override {
+                by: person(self.admin, self.admin_name),
+                reason,
+                at,
+            }),
             answered: self.answered_at.map(|_| person(self.answerer, self.answerer_name)),
             assignee: self.assignee.map(|id| person(Some(id), self.assignee_name)),
             due: self.due,
@@ -76,11 +86,13 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
+            threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
         left join accounts as answerers on answerers.id = threads.answered_by
+        left join accounts as admins on admins.id = threads.dismissed_by
         left join members on members.team = threads.team and members.account = threads.assignee
         left join accounts as assignees on assignees.id = members.account
         where threads.proposal = $1 or (threads.proposal is null and threads.origin = $1)
@@ -105,11 +117,13 @@ pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx:
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
+            threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
         left join accounts as answerers on answerers.id = threads.answered_by
+        left join accounts as admins on admins.id = threads.dismissed_by
         left join members on members.team = threads.team and members.account = threads.assignee
         left join accounts as assignees on assignees.id = members.account
         where threads.id = any($1)

@@ -31,7 +31,7 @@ with recursive ours (id, moved_to) as (
     from proposals
     where state <> 'merged' and design in (select id from ours)
 ), in_threads (thread, words) as (
-    select id, concat_ws(E'\t', quote, regexp_replace(follow_up, plain, '', 'gi')) from threads, mention
+    select id, concat_ws(E'\t', quote, dismiss_reason, regexp_replace(follow_up, plain, '', 'gi')) from threads, mention
     union all
     select thread, regexp_replace(body, link, '', 'g') from comments, mention
     union all

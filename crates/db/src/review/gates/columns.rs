@@ -2,7 +2,8 @@
 
 use model::account::Person;
 use model::approval::{AcceptedSnapshot, RevisionSnapshot};
-use model::gate::{Override, RequirementName};
+use model::gate::{DismissedComment, Override, RequirementName};
+use model::ids::ThreadId;
 use model::practice::Answer;
 use model::section::Section;
 use serde::Deserialize;
@@ -59,6 +60,23 @@ pub struct OverrideColumns {
 impl OverrideColumns {
     pub fn decode(self) -> sqlx::Result<(RequirementName, Override)> {
         Ok((parse_enum(&self.requirement)?, Override { by: self.by.decode(), reason: self.reason, at: self.at }))
+    }
+}
+
+#[derive(Debug, Deserialize)]
+pub struct DismissalColumns {
+    thread: ThreadId,
+    starter: Who,
+    by: Who,
+    reason: String,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl DismissalColumns {
+    pub fn decode(self) -> DismissedComment {
+        let Self { thread, starter, by, reason, at } = self;
+        DismissedComment { thread, starter: starter.decode(), dismissal: Override { by: by.decode(), reason, at } }
     }
 }
 

@@ -54,6 +54,8 @@ impl Outgoing {
             quote: on.map_or_default(|on| on.quote.clone()),
             revision: None,
             resolved: None,
+            dismissed: None,
+            is_locked: false,
             answered: None,
             assignee: None,
             due: None,

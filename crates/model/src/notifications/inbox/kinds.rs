@@ -24,6 +24,7 @@ impl InboxDetail {
             InboxReason::CommentTime => "took part in a review whose time for comments has passed",
             InboxReason::AccessAsked => "asked for access",
             InboxReason::AccessGiven => "gave you access",
+            InboxReason::DesignChanged if self.dismissed && self.comments.is_some() => "dismissed a comment of yours",
             InboxReason::DesignChanged if self.dismissed => "dismissed your review",
             InboxReason::Watched | InboxReason::DesignChanged => match self.news {
                 Some(WatchEvent::Sent) => "sent a revision",

@@ -70,10 +70,12 @@ impl InboxDetail {
 
     fn describe_change(&self, revision: &str) -> String {
         if self.dismissed {
-            return format!(
-                "dismissed your review of {revision}: “{}”",
-                truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS)
-            );
+            let what = match self.comments {
+                None => format!("review of {revision}"),
+                Some(1) => "blocking comment".into(),
+                Some(count) => format!("{count} blocking comments"),
+            };
+            return format!("dismissed your {what}: “{}”", truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS));
         }
         if self.built {
             return "marked this design as built as approved".into();

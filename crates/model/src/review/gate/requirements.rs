@@ -26,7 +26,8 @@ pub(super) fn reword_stored(requirement: &mut Requirement) {
 }
 
 pub(super) fn met(name: RequirementName, why: impl Into<String>) -> Requirement {
-    Requirement { name, state: RequirementStatus::Met, why: why.into(), who: String::new(), overridden: None, until: None }
+    let state = RequirementStatus::Met;
+    Requirement { name, state, why: why.into(), who: String::new(), overridden: None, dismissed: Vec::new(), until: None }
 }
 
 pub(super) fn not_applicable(name: RequirementName, why: impl Into<String>) -> Requirement {
@@ -107,22 +108,6 @@ pub(super) fn no_changes_requested(facts: &GateFacts) -> Requirement {
     }
     let who = format!("{reviewers} can approve, or withdraw the request. An admin can dismiss it with a reason.");
     unmet(name, format!("{reviewers} requested changes on {on}."), who)
-}
-
-/// Checks that no blocking thread is open, including detached threads.
-pub(super) fn no_blocking_thread(facts: &GateFacts) -> Requirement {
-    let name = RequirementName::NoBlockingThread;
-    let by = list_names(facts.blocking.iter().map(|(by, _)| by));
-    let open = match facts.blocking.iter().map(|(_, count)| count).sum::<usize>() {
-        0 => return met(name, "No blocking comment is open."),
-        1 => format!("A blocking comment started by {by} is open."),
-        many => format!("{many} blocking comments are open, started by {by}."),
-    };
-    if facts.policy.threads_block {
-        unmet(name, open, "Anyone who may comment can resolve a comment once it is answered.")
-    } else {
-        not_applicable(name, format!("{open} Under the current rules, this does not block the merge."))
-    }
 }
 
 /// Checks that the live text and title match the newest revision, so that the approved text is the text that merges.

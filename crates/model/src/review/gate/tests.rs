@@ -61,6 +61,7 @@ fn ready() -> GateFacts {
         editorial: vec![],
         accepted: vec![],
         owners: vec![],
+        dismissed: vec![],
         overrides: vec![],
         state: ProposalState::InReview,
         merged_version: None,

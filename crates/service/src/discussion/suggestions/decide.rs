@@ -27,6 +27,7 @@ use crate::access::{Grant, has_scope, require_scope};
 use crate::change::Change;
 use crate::change::edit::{EditRows, EditWithRows};
 use crate::discussion::threads::assign::pass_turn;
+use crate::discussion::threads::blocking::is_locked;
 use crate::discussion::threads::replies::end_turn;
 use crate::discussion::threads::resolve::resolve_unless_follow_up;
 use crate::review::reviews::authors;
@@ -84,7 +85,11 @@ impl Handle<RejectSuggestion> for Service {
         }
         db::suggestions::update_state(&mut change.tx, thread, if own { SuggestionState::Withdrawn } else { SuggestionState::Rejected })
             .await?;
-        resolve_unless_follow_up(&mut change, thread).await?;
+        if is_locked(&thread_row, caller.account) {
+            hand_back(&mut change, &context, thread).await?;
+        } else {
+            resolve_unless_follow_up(&mut change, thread).await?;
+        }
         end_turn(&mut change, thread).await?;
         change.commit().await
     }
@@ -130,17 +135,23 @@ impl EditRows for Acceptance {
         }
         db::suggestions::update_state(&mut change.tx, thread, SuggestionState::Accepted).await?;
         change.broadcast(Hint::Threads { team: context.team, id: context.proposal });
-        // Without the mark, an earlier reply's author would seem to have accepted a suggestion that its own writer resolves.
-        if !self.resolves || row.by.id == Some(me) {
-            db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
+        if !self.resolves || db::threads::find(&mut *change.tx, thread).await?.is_some_and(|point| is_locked(&point, me)) {
+            return hand_back(change, context, thread).await;
         }
-        if !self.resolves {
-            let authors = authors(&mut *change.tx, context, i64::MAX).await?;
-            return pass_turn(change, context.proposal, thread, &authors, ThreadHandover::Answered).await;
+        // Without the mark, an earlier reply's author would seem to have accepted a suggestion that its own writer resolves.
+        if row.by.id == Some(me) {
+            db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
         }
         resolve_unless_follow_up(change, thread).await?;
         change.clear_notifications(DoneFilter { account: Some(me), thread: Some(thread), ..DoneFilter::default() }).await
     }
+}
+
+/// Leaves the thread of a decided suggestion open, for the person who suggested it to check.
+async fn hand_back(change: &mut Change, context: &ProposalContext, thread: ThreadId) -> Result<()> {
+    db::threads::mark_answered(&mut change.tx, thread, change.by.account, change.at).await?;
+    let authors = authors(&mut *change.tx, context, i64::MAX).await?;
+    pass_turn(change, context.proposal, thread, &authors, ThreadHandover::Answered).await
 }
 
 /// Checks that a suggestion can be accepted, and returns its proposal. Accepting it twice changes nothing.

@@ -18,6 +18,7 @@ use rooms::document::Document;
 use rooms::{AnchorRange, CommittedText};
 
 pub(super) use self::comments::by_thread;
+use super::blocking::is_locked;
 use crate::blocking::run_cpu;
 use crate::library::references::references_in;
 use crate::review::reviews::authors;
@@ -67,7 +68,8 @@ impl Service {
             let thread = |(row, anchor): (ThreadRow, Anchor)| {
                 let (suggestion, yours) =
                     (suggestions.remove(&row.id), !row.draft && row.turn_state().whose_turn(&authors).contains(&viewer));
-                Thread { in_review: parts.get(&row.id).copied(), ..thread(row, anchor, suggestion, yours, &mut comments) }
+                let is_locked = is_locked(&row, viewer);
+                Thread { in_review: parts.get(&row.id).copied(), is_locked, ..thread(row, anchor, suggestion, yours, &mut comments) }
             };
             (sort_threads(threads.map(thread).collect()), Some(located))
         })
@@ -214,6 +216,8 @@ fn thread(
         quote: row.passage.quote,
         revision: row.revision,
         resolved: row.resolved.map(|(by, at)| Resolution { by, at }),
+        dismissed: row.dismissed,
+        is_locked: false,
         answered: row.answered,
         assignee: row.assignee,
         due: row.due.map(|due| due.to_string()),

@@ -13,7 +13,6 @@ use platform::clock::fresh_id;
 use super::locate::LocatedPassage;
 use super::mentions::notify_new_mentions;
 use super::repeats::{Repeats, find_same_thread};
-use super::resolve::end_blocking_override;
 use super::start::{check_thread_limit, new_row, notify_authors};
 use crate::Result;
 use crate::change::Change;
@@ -74,7 +73,6 @@ async fn insert(change: &mut Change, context: &ProposalContext, thread: &ReadyTh
         let comment = NewComment { id: first, thread: id, by: change.by.account, body, at: change.at };
         db::comments::insert(&mut change.tx, comment).await?;
     }
-    end_blocking_override(change, Some(context.proposal), thread.kind).await?;
     Ok(id)
 }
 

@@ -13,7 +13,6 @@ use model::thread::Outcome;
 
 use super::mentions::notify_new_mentions;
 use super::replies::{PostedReply, apply_reply, notify_of_reply};
-use super::resolve::end_blocking_override;
 use super::start::check_thread_limit;
 use crate::change::Change;
 use crate::{Error, Result};
@@ -136,9 +135,7 @@ async fn post(change: &mut Change, context: &ProposalContext, selection: Selecti
     let mut outcomes: BTreeMap<ThreadId, Option<Outcome>> = BTreeMap::new();
     for draft in &published {
         change.broadcast(Hint::Threads { team: context.team, id: proposal });
-        if let Some(kind) = draft.new_thread_kind {
-            end_blocking_override(change, Some(proposal), kind).await?;
-        } else {
+        if draft.new_thread_kind.is_none() {
             let outcome = outcomes.entry(draft.thread).or_default();
             *outcome = draft.outcome.or(*outcome);
         }

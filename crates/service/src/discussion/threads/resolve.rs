@@ -7,13 +7,13 @@ use db::inbox::DoneFilter;
 use db::locks::TeamLock;
 use db::threads::ThreadRow;
 use model::account::Caller;
-use model::gate::RequirementName;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::InboxReason;
 use model::role::Permission;
 use model::suggestion::SuggestionState;
 use model::thread::{Kind, Outcome};
 
+use super::blocking::require_unlocked;
 use super::questions::end_question;
 use super::replies::end_turn;
 use crate::change::Change;
@@ -31,13 +31,11 @@ impl Handle<SetThreadKind> for Service {
         }
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Judge).await?;
         let (mut change, _, row) = self.change_thread(grant, thread).await?;
+        require_unlocked(&row, caller.account)?;
         if row.by.id != Some(caller.account) && !change.by.role.may(Permission::Administer) {
             return Err(Error::forbidden("Only the person who wrote this comment, or an admin, can change how it is marked."));
         }
         db::threads::update_kind(&mut change.tx, thread, kind).await?;
-        if row.kind != kind {
-            end_blocking_override(&mut change, row.proposal, kind).await?;
-        }
         change.commit().await
     }
 }
@@ -55,6 +53,7 @@ impl Handle<ResolveThread> for Service {
                     reject_open_suggestion(&mut change, thread).await?;
                 }
                 require_decided(&mut change, thread).await?;
+                require_unlocked(&row, caller.account)?;
                 resolve(&mut change, &row).await?;
                 if row.proposal.is_none() {
                     end_question(&mut change, thread).await?;
@@ -149,21 +148,13 @@ async fn resolve(change: &mut Change, row: &ThreadRow) -> Result<()> {
     change.clear_notifications(assignment).await
 }
 
-/// Reopens a thread and, unless that was accepted, its suggestion.
+/// Reopens a thread and, unless that was accepted, its suggestion. It ends a dismissal, because the admin has not seen this objection.
 pub(super) async fn reopen(change: &mut Change, row: &ThreadRow) -> Result<()> {
     let suggestion = db::suggestions::lock(&mut change.tx, row.id).await?;
     db::threads::reopen(&mut change.tx, row.id).await?;
-    end_blocking_override(change, row.proposal, row.kind).await?;
+    db::threads::end_dismissal(&mut change.tx, row.id).await?;
     if suggestion.is_some_and(|suggestion| suggestion.state != SuggestionState::Accepted) {
         db::suggestions::update_state(&mut change.tx, row.id, SuggestionState::Open).await?;
-    }
-    Ok(())
-}
-
-/// A new blocking thread ends an override of blocking threads, because the admin has not seen it.
-pub(super) async fn end_blocking_override(change: &mut Change, proposal: Option<ProposalId>, kind: Kind) -> sqlx::Result<()> {
-    if let Some(proposal) = proposal.filter(|_| kind == Kind::Blocking) {
-        db::overrides::delete(&mut change.tx, proposal, RequirementName::NoBlockingThread).await?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use db::context::ProposalContext;
 use db::history::NewHistoryRow;
 use model::design::DesignState;
 use model::gate::RequirementName;
-use model::ids::{AccountId, DesignId, ProposalId, RiskId, TeamId};
+use model::ids::{AccountId, DesignId, ProposalId, RiskId, TeamId, ThreadId};
 use model::policy::Policy;
 use model::practice::DesignKind;
 use model::proposal::ClosedAs;
@@ -135,6 +135,13 @@ pub enum Event {
         requirement: RequirementName,
         reason: String,
     },
+    /// An admin took one blocking comment off the gate.
+    #[serde(rename = "dismissed_comment")]
+    CommentDismissed {
+        revision: i32,
+        thread: ThreadId,
+        reason: String,
+    },
     #[serde(rename = "took_back_override")]
     OverrideRemoved {
         requirement: RequirementName,
@@ -223,6 +230,7 @@ impl Event {
         matches!(
             self,
             Self::Overrode { .. }
+                | Self::CommentDismissed { .. }
                 | Self::OverrideRemoved { .. }
                 | Self::RiskRetired { .. }
                 | Self::Summarised { .. }

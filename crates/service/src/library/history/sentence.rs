@@ -44,6 +44,7 @@ impl Event {
             Self::Overrode { revision, requirement, reason } => {
                 format!("overrode “{}” for revision {revision}{of}: {reason}", requirement.title())
             }
+            Self::CommentDismissed { revision, reason, .. } => format!("dismissed a blocking comment on revision {revision}{of}: {reason}"),
             Self::OverrideRemoved { requirement } => format!("removed the override of “{}” for {it}", requirement.title()),
             Self::PictureSet { path, .. } => format!("changed the picture {path} in {it}"),
             Self::AuthorsNamed { names, from_file, .. } => describe_authors(names, *from_file, &of),

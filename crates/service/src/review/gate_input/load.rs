@@ -93,6 +93,7 @@ async fn assemble(
         comment_time,
         awaited_reviewers: rows.awaited,
         blocking: rows.blocking,
+        dismissed: rows.dismissed,
         practices,
         architecture_errors: newest.and_then(|newest| newest.architecture_errors.clone()),
         overrides: rows.overrides,

@@ -72,7 +72,7 @@ async fn a_late_not_yet_is_only_said_and_discarding_the_rest_ends_the_turn(db: P
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
-    world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
+    world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     let reply = world.service.call(&world.bo, AnswerPoint::new(thread, Outcome::NotYet, "Still twice.")).await.unwrap();
     let other = draft(&world, proposal, "One table").await;
     merge(&world, proposal).await;

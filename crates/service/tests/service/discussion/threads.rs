@@ -267,7 +267,7 @@ async fn only_its_author_or_an_admin_can_change_a_threads_kind(db: PgPool) {
     let proposal = world.draft_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
     assert!(matches!(world.service.call(&world.ada, SetThreadKind { thread, kind: Kind::Praise }).await, Err(AppError::Forbidden(_))));
-    for (who, kind) in [(&world.bo, Kind::Blocking), (&world.di, Kind::Question)] {
+    for (who, kind) in [(&world.bo, Kind::Praise), (&world.di, Kind::Question)] {
         world.service.call(who, SetThreadKind { thread, kind }).await.unwrap();
         assert_eq!(only_thread(&world, proposal).await.kind, kind);
     }

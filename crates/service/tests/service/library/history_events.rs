@@ -65,6 +65,14 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
 }
 
 #[test]
+fn a_dismissed_comment_keeps_its_thread_and_its_reason() {
+    let detail = json!({ "revision": 2, "thread": uuid::Uuid::nil(), "reason": "On leave." });
+    let event = Event::from_row("dismissed_comment", &detail);
+    assert_eq!(event.sentence(Some("Faster")), "dismissed a blocking comment on revision 2 of “Faster”: On leave.");
+    assert_eq!(event.row(), ("dismissed_comment".to_owned(), detail));
+}
+
+#[test]
 fn a_policy_is_spelled_out() {
     let event = Event::from_row("policy", &json!({ "own": Policy::default() }));
     assert!(event.sentence(None).starts_with("gave it its own rules: a merge needs 1 approval"));

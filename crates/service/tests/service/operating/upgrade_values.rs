@@ -83,6 +83,28 @@ async fn a_follow_up_without_a_thread_becomes_a_recheck(db: PgPool) {
     assert_eq!(lines(&world, "select reason from inbox order by thread nulls last").await, ["follow_up", "recheck"]);
 }
 
+/// An admin has overridden the blocking threads of revision 1. One of them is open, and the other is resolved.
+const OVERRIDE: &str = "
+    insert into threads (id, team, design, proposal, kind, quote, created_at, resolved_at)
+    select gen_random_uuid(), team, id, id, 'blocking', quote, now(), resolved_at
+    from designs, (values ('open', null), ('resolved', now())) as blocking (quote, resolved_at);
+    insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_at)
+    select id, 1, title, '', '', '[]', '', 0, 0, now() from proposals;
+    insert into overrides (proposal, revision, requirement, account, reason, at)
+    select proposals.id, 1, unnest(array['no_blocking_thread', 'approved']), accounts.id, 'Urgent.', now()
+    from proposals, accounts where name = 'Di';
+";
+
+#[testkit::test(no_schema)]
+async fn an_override_of_blocking_threads_dismisses_the_open_ones_and_resolved_ones_stay_resolved(db: PgPool) {
+    let world = upgrade(db, OVERRIDE).await;
+    let threads = "
+        select concat_ws(' ', threads.kind, resolved_at is not null, name, dismiss_reason)
+        from threads left join accounts on accounts.id = dismissed_by order by quote";
+    assert_eq!(lines(&world, threads).await, ["question f", "blocking f Di Urgent.", "blocking t"]);
+    assert_eq!(lines(&world, "select requirement from overrides").await, ["approved"]);
+}
+
 const CHECKLISTS: &str = r#"
     update teams set own_checklists = jsonb_build_array(jsonb_build_object('id', id, 'name', slug, 'questions', '["Q101"]'::jsonb));
     update teams set checklists = '{"own": [], "chosen": {"service": ["Q601"]}}' where slug = 'payments';

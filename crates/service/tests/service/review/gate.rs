@@ -97,7 +97,7 @@ async fn a_blocking_thread_closes_the_gate_until_it_is_resolved_or_its_kind_chan
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
     world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     assert_eq!(world.unmet_requirements(proposal).await, [NoBlockingThread]);
-    world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
+    world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, []);
     world.service.call(&world.bo, ResolveThread { thread, resolved: false }).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [NoBlockingThread]);

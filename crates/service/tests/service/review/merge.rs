@@ -139,7 +139,7 @@ async fn open_threads_move_to_the_accepted_text_and_resolved_threads_stay(db: Pg
     let proposal = world.approved_proposal().await;
     let open = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     let settled = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
-    world.service.call(&world.ada, ResolveThread { thread: settled, resolved: true }).await.unwrap();
+    world.service.call(&world.bo, ResolveThread { thread: settled, resolved: true }).await.unwrap();
     let before = world.service.call(&world.bo, ListThreads { proposal }).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let homes: Vec<(uuid::Uuid, bool, Vec<u8>, Vec<u8>)> =

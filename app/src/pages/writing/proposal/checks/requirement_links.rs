@@ -20,7 +20,8 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
         return Some(view! { <a href=ctx.url("write")>"Go to the conflicts"</a> }.into_any());
     }
     if requirement.name == RequirementName::NoBlockingThread {
-        let is_blocking = |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && !thread.draft;
+        let is_blocking =
+            |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && thread.dismissed.is_none() && !thread.draft;
         let first = ctx.margin.threads.with(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
         let (ctx, has_rail) = (*ctx, |view| matches!(view, PageView::Edit | PageView::Read(_)));
         let link = move || format!("{}#thread-{first}", if has_rail(ctx.view.get()) { String::new() } else { ctx.url("") });

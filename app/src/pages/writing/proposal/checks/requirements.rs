@@ -7,7 +7,7 @@ use super::authors_form::AuthorsForm;
 use super::override_form::OverrideForm;
 use super::part;
 use super::requirement_links::requirement_link;
-use crate::components::{Icon, RequirementRow, RowMore, Timestamp, gate_headline, override_note};
+use crate::components::{Icon, RequirementRow, RowMore, Timestamp, gate_headline, override_notes};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
 #[component]
@@ -116,13 +116,13 @@ fn row_keys(left: &[Need]) -> Vec<(RequirementName, usize)> {
 fn overridden_row(requirement: Requirement, changed: Callback<()>) -> AnyView {
     let requirement = requirement.for_page();
     let (title, why) = (requirement.name.unmet_title(), requirement.why.clone());
-    let note = requirement.overridden.clone().map(|applied| override_note(applied, false));
+    let notes = override_notes(&requirement, false);
     view! {
         <li data-state="overridden">
             <Icon name="shield"/>
             <div>
                 <p class="need"><strong>{title}</strong></p>
-                {note}
+                {notes}
                 <RowMore about=title.to_owned()><p>{why}</p> <OverrideForm requirement changed/></RowMore>
             </div>
         </li>

@@ -51,6 +51,8 @@ fn open(mine: bool) -> Thread {
         quote: String::new(),
         revision: None,
         resolved: None,
+        dismissed: None,
+        is_locked: false,
         answered: None,
         assignee: None,
         due: None,

@@ -22,7 +22,6 @@ async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool
     let suggestion = world.suggest(proposal, "One table", "Two tables").await;
     let overriding = OverrideRequirement { proposal, revision: 1, requirement: NoBlockingThread, reason: "Urgent.".into() };
     world.service.call(&world.di, overriding).await.unwrap();
-    world.service.call(&world.ada, ResolveThread { thread: blocking, resolved: true }).await.unwrap();
     world.service.call(&world.ada, RejectSuggestion { thread: suggestion, edition: 1, reason: String::new() }).await.unwrap();
     for thread in [blocking, suggestion] {
         answer(&world, &world.bo, thread, Outcome::NotYet, "Still open.").await.unwrap();

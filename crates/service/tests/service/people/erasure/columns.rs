@@ -77,7 +77,7 @@ const LISTED: &str = "
     suggested_edits: replacement
     teams: checklists name
     templates: name text
-    threads: follow_up quote
+    threads: dismiss_reason follow_up quote
 ";
 
 /// Earlier states, pieces and indexes of what is listed, and other people's unpublished words. They stay.

@@ -83,7 +83,11 @@ impl Scene {
             Step::Check => self.resolve(who, open.iter().filter(|thread| thread.is_started_by_caller() && thread.answered.is_some())).await,
             Step::AskReviewer => self.ask_everybody(who).await,
             Step::MeetChecks => {
-                self.resolve(who, open.iter().filter(|thread| thread.kind == Kind::Blocking)).await;
+                // The authors ask whoever started a blocking comment to resolve it.
+                for starter in [&world.ada, &world.bo, &world.cy, &world.di] {
+                    let is_own = |thread: &&Thread| thread.started_by().is_some_and(|by| by.id == Some(starter.account));
+                    self.resolve(starter, open.iter().filter(is_own).filter(|thread| thread.kind == Kind::Blocking)).await;
+                }
                 self.ask_everybody(who).await;
             }
             Step::MergeLater => unreachable!("no rule of this test has a time for comments"),
