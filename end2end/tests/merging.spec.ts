@@ -1,5 +1,5 @@
 // Merging during further edits: later edits move to a new proposal, and other proposals show what arrived.
-import { confirmMerge } from '../fixtures/pages/merge.ts'
+import { confirmMerge, mergeDialog } from '../fixtures/pages/merge.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { act, bar, editor, hydrated, saved, typeAtEnd } from '../fixtures/pages/proposal.ts'
 
@@ -27,7 +27,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await rita.page.goto(page(merged.number, 'read'))
   await hydrated(rita.page)
   await expect(rita.page.getByText('And read once.')).toBeVisible()
+  await api.reply(await reviewer.comment(merged, 'Ledger', 'Who reads it?'), '', 'done', ['And read once'])
   await act(ann.page, 'Merge')
+  await expect(mergeDialog(ann.page).getByRole('list', { name: 'Comments that move' })).toHaveText('Rita: “Who reads it?”')
   await confirmMerge(ann.page, 'Merge revision 1 without it')
   await expect(ann.page.getByText('Later changes moved to a new proposal.')).toBeVisible()
   await expect(ann.page.getByRole('article', { name: 'Accepted text' })).not.toContainText('And read once.')

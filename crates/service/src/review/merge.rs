@@ -46,6 +46,7 @@ use crate::{Error, Handle, Result, Service};
 mod choices;
 mod conclusions;
 mod judge;
+mod later_fixes;
 mod later_threads;
 mod outcomes;
 mod record;

@@ -9,6 +9,7 @@ mod decisions;
 mod gate;
 mod gates_in_lists;
 mod later_edits;
+mod later_fixes;
 mod machines;
 mod merge;
 mod merge_races;

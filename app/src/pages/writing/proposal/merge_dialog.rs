@@ -131,6 +131,8 @@ pub(crate) fn MergeDialog() -> impl IntoView {
         let refused = matches!(form.merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
         refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
     };
+    let moving = Signal::derive(move || loaded.with(|choices| choices.as_ref().map_or_default(|choices| choices.moving.clone())));
+    let obstacle = Signal::derive(move || loaded.with(|choices| choices.as_ref()?.needs_later_edits.clone()));
     let submit = move |event| untrack(|| form.submit(&ctx, &event, blocked.get()));
     let awaited = Memo::new(move |_| {
         ctx.page.with(|page| page.awaited.iter().filter(|one| one.id != Some(ctx.account())).cloned().collect::<Vec<_>>())
@@ -152,13 +154,13 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <Show when=move || !is_first.get() && loaded.with(Option::is_some)><SummaryQuestion answer=form.today/></Show>
                 <Show when=move || loaded.with(|choices| choices.as_ref().is_some_and(|choices| choices.asks_built))><BuiltQuestion chosen=form.built/></Show>
                 <MergePoints sorting=form.sorting/>
-                <UnsentAnswers with_private=false/>
+                <UnsentAnswers with_private=false except=moving/>
                 <FailedActsWarning/>
                 <CallError of=board.value()/>
                 <CallError of=choices.value()/>
                 <CallError of=form.merge.value()/>
                 <CallError of=form.apart.value()/>
-                <Show when=text_changed><TextChangedOptions pending=form.apart.pending()/></Show>
+                <Show when=text_changed><TextChangedOptions pending=form.apart.pending() moving obstacle/></Show>
                 <div class="actions">
                     <p class="muted small">{move || form.sorting.describe()}</p>
                     <button type="button" class="button quiet" on:click=move |_| open.set(false)>

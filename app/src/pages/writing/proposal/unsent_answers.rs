@@ -1,7 +1,7 @@
 //! The authors' answers that go out with a revision or a merge.
 
 use leptos::prelude::*;
-use model::ids::CommentId;
+use model::ids::{CommentId, ThreadId};
 use model::thread::{Comment, Outcome, Thread};
 
 use crate::components::{MarginState, first_words, plain_words};
@@ -17,10 +17,13 @@ pub(super) fn listed_answers(margin: &MarginState) -> Vec<CommentId> {
 pub(super) fn UnsentAnswers(
     /// Whether the user's private answers go too, as they do with a revision.
     with_private: bool,
+    /// The comments whose answers stay unsent.
+    #[prop(optional, into)]
+    except: Signal<Vec<ThreadId>>,
 ) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let row = move |thread: &Thread, answer: &Comment| {
-        let goes = answer.is_shared || (with_private && answer.draft);
+        let goes = (answer.is_shared || (with_private && answer.draft)) && !except.read().contains(&thread.id);
         let outcome = answer.outcome.filter(|outcome| goes && *outcome != Outcome::NotYet)?;
         let (name, point) = (if answer.mine { "You".to_owned() } else { answer.by.name.clone() }, format!("“{}”", first_words(thread)));
         let carried = if outcome == Outcome::Done { margin.carried_html(thread.id) } else { Vec::new() };

@@ -6,45 +6,36 @@ use sqlx::PgExecutor;
 use sqlx::types::Json;
 
 use crate::Writer;
+use crate::answer_changes::ChosenChange;
 
 /// A thread or anybody's draft comment, without its words.
 pub struct LaterRow {
     pub id: ThreadId,
-    pub range: AnchorRange,
+    /// `None` for a thread about the whole text.
+    pub range: Option<AnchorRange>,
     pub passage: Passage,
-    /// Whether it is a suggestion that was resolved by accepting it after the revision.
+    /// Whether it was started on a passage of a later text than the revision.
+    pub is_new: bool,
+    /// Whether it is a suggestion that was accepted after the revision.
     pub is_accepted: bool,
+    /// What its Done answers carry, if one is unsent or was posted after the revision.
+    pub done: Option<Vec<ChosenChange>>,
+    /// The name of its starter, if it is blocking and was resolved on the strength of such a posted answer or acceptance. Whoever has
+    /// approved the revision since has accepted it as it is.
+    pub satisfied_objector: Option<String>,
 }
 
-/// Lists what was started on a passage of a later text than the revision, and the suggestions that were accepted since.
+/// Lists what was started on a later text than the revision, or was answered with Done or accepted since. Oldest first.
 pub async fn list_after(db: impl PgExecutor<'_>, proposal: ProposalId, revision: i32) -> sqlx::Result<Vec<LaterRow>> {
-    let query = sqlx::query!(
-        r#"
-        select found.id as "id!", found.anchor_start as "start!", found.anchor_end as "end!", found.quote as "quote!",
-            found.quote_before as "before!", found.quote_after as "after!", found.surroundings as "surroundings: Json<Surroundings>",
-            found.is_accepted as "is_accepted!"
-        from revisions as sent
-        cross join lateral (
-            select id, anchor_start, anchor_end, quote, quote_before, quote_after, surroundings, revision, created_at,
-                resolved_at is not null and exists (
-                    select from landed where document = $1 and seq > sent.seq and starts_with(cause, 'suggestion ' || threads.id)
-                ) as is_accepted
-            from threads where proposal = $1
-            union all
-            select id, anchor_start, anchor_end, quote, quote_before, quote_after, surroundings, revision, created_at, false
-            from drafts where proposal = $1
-        ) as found
-        where sent.proposal = $1 and sent.number = $2 and found.anchor_start is not null
-            and (found.is_accepted or found.revision is null and found.created_at >= sent.created_at)
-        "#,
-        proposal.0,
-        revision,
-    );
+    let query = sqlx::query_file!("src/discussion/threads/later.sql", proposal.0, revision);
     let rows = query.fetch_all(db).await?.into_iter().map(|row| LaterRow {
         id: ThreadId(row.id),
-        range: AnchorRange { start: row.start, end: row.end },
+        range: row.start.zip(row.end).map(|(start, end)| AnchorRange { start, end }),
         passage: Passage { quote: row.quote, before: row.before, after: row.after, surroundings: row.surroundings.map(|json| json.0) },
+        is_new: row.is_new,
         is_accepted: row.is_accepted,
+        done: row.done.map(|answers| answers.0.concat()),
+        satisfied_objector: row.satisfied_objector,
     });
     Ok(rows.collect())
 }

@@ -75,6 +75,10 @@ pub struct MergeChoices {
     pub asks_built: bool,
     /// Whether the amendment began with the answer that the design was built differently.
     pub describes_built: bool,
+    /// The comments that go to the new proposal, with their answers, if the revision is merged without the later edits.
+    pub moving: Vec<ThreadId>,
+    /// Why the revision cannot be merged without the later edits.
+    pub needs_later_edits: Option<String>,
 }
 
 /// A point that is open before the merge, or that a meeting concluded or an author declined.

@@ -2,10 +2,11 @@
 
 use api::proposals::GetMergeChoices;
 use async_trait::async_trait;
+use db::context::ProposalContext;
 use db::threads::ThreadRow;
 use model::account::Caller;
 use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
-use model::ids::{ProposalId, ThreadId};
+use model::ids::ThreadId;
 use model::role::Permission;
 use model::thread::{Kind, Outcome};
 use rooms::document::Document;
@@ -17,6 +18,7 @@ use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::library::designs::describes_what_was_built;
 use crate::review::decisions::follow_ups::MAX_PEOPLE;
 use crate::review::decisions::words::FirstWords;
+use crate::writing::pictures::{changed, shown_in};
 use crate::{Handle, Result, Service};
 
 /// How far ahead the date lies that a new follow-up is offered.
@@ -28,7 +30,10 @@ impl Handle<GetMergeChoices> for Service {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
         let conclusions = Conclusions::load(&self.db, proposal).await?;
-        let later = self.list_later_threads(proposal).await?;
+        let context = self.proposal_context(proposal).await?;
+        let (later, needs_later_edits) = self.list_later_threads(&context).await?;
+        // The others are drafts, which are private.
+        let moving = later.iter().copied().filter(|id| rows.iter().any(|row| row.id == *id)).collect();
         let mut rows: Vec<ThreadRow> = rows.into_iter().filter(|row| conclusions.is_sorted(row) && !later.contains(&row.id)).collect();
         rows.sort_by_key(|row| (conclusions.meeting(row.id).map_or(Date::MAX, |meeting| meeting.day), row.created, row.id));
         let threads: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
@@ -44,26 +49,37 @@ impl Handle<GetMergeChoices> for Service {
             point
         };
         let points = rows.into_iter().map(point).collect();
-        let design = self.proposal_context(proposal).await?.design;
+        let design = context.design;
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
         let is_built = self.find_standing(caller.account, design).await?.built.is_some();
         let describes_built = describes_what_was_built(&self.db, proposal).await?;
-        Ok(MergeChoices { points, people, summary, risks, asks_built: is_built || describes_built, describes_built })
+        Ok(MergeChoices {
+            points,
+            people,
+            summary,
+            risks,
+            asks_built: is_built || describes_built,
+            describes_built,
+            moving,
+            needs_later_edits,
+        })
     }
 }
 
 impl Service {
-    /// Lists the threads that a merge would move to a new proposal with the later edits.
-    async fn list_later_threads(&self, proposal: ProposalId) -> Result<Vec<ThreadId>> {
-        let newest = db::revisions::find_latest(&self.db, proposal).await?;
-        let Some(newest) = newest.filter(|newest| newest.has_later_edits) else { return Ok(Vec::new()) };
-        let live = self.rooms.read(proposal).await?;
-        if live.text == newest.text {
-            return Ok(Vec::new());
+    /// Lists the threads that a merge would move to a new proposal with the later edits, and says if one of them rules that merge out.
+    async fn list_later_threads(&self, context: &ProposalContext) -> Result<(Vec<ThreadId>, Option<String>)> {
+        let Some(newest) = db::revisions::find_latest(&self.db, context.proposal).await? else { return Ok(Default::default()) };
+        let live = self.rooms.read(context.proposal).await?;
+        let pictures = shown_in(&live.text, &context.pictures).await?;
+        if live.text == newest.text && changed(&newest.pictures, &pictures).is_empty() {
+            return Ok(Default::default());
         }
-        let later = later_threads::find(&mut *self.db.acquire().await?, proposal, newest.number, Document::dormant(live.state)?).await?;
-        Ok(later.into_iter().map(|thread| thread.id).collect())
+        let mut db = self.db.acquire().await?;
+        let later = later_threads::find(&mut db, context.proposal, &newest, Document::dormant(live.state)?, pictures).await?;
+        let obstacle = later_threads::find_obstacle(&mut db, context, newest.number, &later).await?;
+        Ok((later.into_iter().map(|thread| thread.id).collect(), obstacle))
     }
 }
 

@@ -1,53 +1,99 @@
 //! The threads and draft comments that are about the edits after a revision. They follow those edits, and are no part of the decision.
 
+use db::context::ProposalContext;
+use db::revisions::RevisionRow;
 use db::threads::LaterRow;
-use model::anchor::IndexedText;
+use model::anchor::{AnchorRange, IndexedText};
 use model::ids::{ProposalId, ThreadId};
+use model::picture::PictureMap;
+use render::Targets;
 use rooms::document::{Damaged, Document};
 use sqlx::PgConnection;
 
+use super::later_fixes::{self, AnchoredText, RemovedWords};
 use super::revision_document;
 use crate::Result;
 use crate::blocking::run_cpu;
 use crate::change::Change;
+use crate::discussion::threads::blocking::lapse_dismissals;
 
 pub(super) struct LaterThread {
     pub id: ThreadId,
     /// Its range in the live text, unless its passage is gone.
     range: Option<(u32, u32)>,
+    /// Who resolved this blocking comment of theirs because of the later edits.
+    satisfied_objector: Option<String>,
 }
 
-/// Finds what was started since the revision on a passage that the revision lacks, and the suggestions that were accepted since.
-pub(super) async fn find(db: &mut PgConnection, proposal: ProposalId, revision: i32, live: Document) -> Result<Vec<LaterThread>> {
-    let rows = db::threads::list_after(&mut *db, proposal, revision).await?;
+/// Finds what was started since the revision on a passage that the revision lacks, the suggestions that were accepted since, and the
+/// comments whose Done has its fix in the later edits. `pictures` are those of the live text.
+pub(super) async fn find(
+    db: &mut PgConnection,
+    proposal: ProposalId,
+    newest: &RevisionRow,
+    live: Document,
+    pictures: PictureMap,
+) -> Result<Vec<LaterThread>> {
+    let rows = db::threads::list_after(&mut *db, proposal, newest.number).await?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
-    let sent = revision_document(db, proposal, revision).await?;
-    Ok(run_cpu(live.state_bound(), move || select(&rows, sent, live)).await??)
+    let removed = later_fixes::load_removed(db, proposal, &rows).await?;
+    let sent = revision_document(db, proposal, newest.number).await?;
+    let targets = Targets { old_pictures: newest.pictures.0.clone(), pictures, ..Targets::default() };
+    Ok(run_cpu(live.state_bound(), move || select(&rows, &removed, sent, live, &targets)).await??)
 }
 
-fn select(rows: &[LaterRow], mut sent: Document, mut live: Document) -> Result<Vec<LaterThread>, Damaged> {
-    let (ranges, texts): (Vec<_>, _) = (rows.iter().map(|row| row.range.clone()).collect(), [sent.text()?, live.text()?]);
-    let (sent_text, live_text) = (IndexedText::new(&texts[0]), IndexedText::new(&texts[1]));
-    let resolved = rows.iter().zip(sent.resolve(&ranges)?).zip(live.resolve(&ranges)?);
-    let later = resolved.filter_map(|((row, in_sent), in_live)| {
-        let range = live_text.place(in_live, &row.passage).range();
+fn select(
+    rows: &[LaterRow],
+    removed: &RemovedWords,
+    mut sent: Document,
+    mut live: Document,
+    targets: &Targets,
+) -> Result<Vec<LaterThread>, Damaged> {
+    let nowhere = || AnchorRange { start: Vec::new(), end: Vec::new() };
+    let ranges: Vec<AnchorRange> = rows.iter().map(|row| row.range.clone().unwrap_or_else(nowhere)).collect();
+    let resolved = sent.resolve(&ranges)?.into_iter().zip(live.resolve(&ranges)?);
+    let texts = [sent.text()?, live.text()?];
+    let mut sent = AnchoredText { markdown: &texts[0], index: IndexedText::new(&texts[0]), document: sent };
+    let mut live = AnchoredText { markdown: &texts[1], index: IndexedText::new(&texts[1]), document: live };
+    let fixed = later_fixes::find(rows, removed, &mut sent, &mut live, targets)?;
+    let later = rows.iter().zip(fixed).zip(resolved).filter_map(|((row, is_fixed), (in_sent, in_live))| {
+        let range = row.range.as_ref().and_then(|_| live.index.place(in_live, &row.passage).range());
         // Anchors that only the live text knows stand on words that were typed since, even if the revision has the same words elsewhere.
         let is_on_new_words = in_sent.is_none() && in_live.is_some();
-        let is_on_changed_words = range.is_some() && sent_text.place(in_sent, &row.passage).unchanged().is_none();
-        (row.is_accepted || is_on_new_words || is_on_changed_words).then_some(LaterThread { id: row.id, range })
+        let is_on_changed_words = range.is_some() && sent.index.place(in_sent, &row.passage).unchanged().is_none();
+        let is_on_later_words = row.is_new && (is_on_new_words || is_on_changed_words);
+        // A comment on the later words was no objection to the revision.
+        let satisfied_objector = row.satisfied_objector.clone().filter(|_| !is_on_later_words);
+        (is_on_later_words || row.is_accepted || is_fixed).then_some(LaterThread { id: row.id, range, satisfied_objector })
     });
     Ok(later.collect())
+}
+
+/// Says why the revision cannot be merged without the later edits, if that would leave out the fix that resolved a blocking comment.
+///
+/// An open blocking comment needs no such rule, because the gate is evaluated before any thread moves.
+pub(super) async fn find_obstacle(
+    db: &mut PgConnection,
+    context: &ProposalContext,
+    revision: i32,
+    threads: &[LaterThread],
+) -> sqlx::Result<Option<String>> {
+    let Some(name) = threads.iter().find_map(|thread| thread.satisfied_objector.as_ref()) else { return Ok(None) };
+    let blocks = db::policies::find_by_design(db, context.design).await?.policy.threads_block;
+    Ok(blocks.then(|| {
+        format!("{name}’s blocking comment was resolved with a change that revision {revision} lacks. Send the change as a new revision.")
+    }))
 }
 
 /// Moves them to the proposal with this `state`, whose text equals the live text.
 pub(super) async fn move_to(change: &mut Change, proposal: ProposalId, state: Vec<u8>, threads: Vec<LaterThread>) -> Result<()> {
     let offsets: Vec<(u32, u32)> = threads.iter().filter_map(|thread| thread.range).collect();
     let mut anchors = run_cpu(state.len(), move || Document::dormant(state)?.anchor(&offsets)).await??.into_iter();
-    for LaterThread { id, range } in threads {
+    for LaterThread { id, range, .. } in threads {
         let anchor = range.and_then(|_| anchors.next().flatten());
         db::threads::move_to_proposal(&mut change.tx, id, proposal, anchor.as_ref()).await?;
     }
-    Ok(())
+    Ok(lapse_dismissals(change, proposal).await?)
 }

@@ -50,7 +50,8 @@ impl LaterEdits {
         mut live: Document,
     ) -> Result<Option<Self>> {
         let (proposal, text) = (context.proposal, live.text()?);
-        let pictures = pictures::changed(&newest.pictures, &pictures::shown_in(&text, &context.pictures).await?);
+        let shown = pictures::shown_in(&text, &context.pictures).await?;
+        let pictures = pictures::changed(&newest.pictures, &shown);
         let title = db::proposals::find_info(&mut *change.tx, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?.title;
         let is_renamed = context.version == 0 && context.title != newest.title;
         if is_renamed {
@@ -67,7 +68,10 @@ impl LaterEdits {
         if text == newest.text && pictures.is_empty() && !is_renamed {
             return Ok(None);
         }
-        let threads = later_threads::find(&mut change.tx, proposal, newest.number, live).await?;
+        let threads = later_threads::find(&mut change.tx, proposal, newest, live, shown).await?;
+        if let Some(obstacle) = later_threads::find_obstacle(&mut change.tx, context, newest.number, &threads).await? {
+            return Err(Error::conflict("gate-not-met", obstacle));
+        }
         let writers = db::authors::list_since(&mut *change.tx, proposal, newest.number).await?;
         let unnamed = db::returned_edits::take_unnamed(&mut change.tx, proposal, newest.seq).await?;
         Ok(Some(Self { title, text, pictures, threads, writers, unnamed }))

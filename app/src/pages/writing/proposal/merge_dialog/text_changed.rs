@@ -2,9 +2,11 @@
 
 use api::proposals::RestoreRevision;
 use leptos::prelude::*;
+use model::ids::ThreadId;
 use model::proposal::ProposalPage;
+use model::thread::Thread;
 
-use crate::components::{Call, CallError};
+use crate::components::{Call, CallError, first_words};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
 
@@ -15,6 +17,10 @@ pub(super) const WITHOUT_LATER_CHANGES: &str = "apart";
 pub(super) fn TextChangedOptions(
     /// Whether the merge without the edits is under way.
     pending: ReadSignal<bool>,
+    /// The comments that such a merge takes to the new proposal.
+    moving: Signal<Vec<ThreadId>>,
+    /// Why there can be no such merge.
+    obstacle: Signal<Option<String>>,
 ) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let dialogs = expect_context::<Dialogs>();
@@ -32,6 +38,7 @@ pub(super) fn TextChangedOptions(
     };
     // Going back to the revision would undo a version that was accepted since.
     let can_go_back = move || !ctx.page.with(ProposalPage::is_outdated);
+    let can_leave_out = move || can_go_back() && obstacle.read().is_none();
     let restore = move |event| {
         if ctx.margin.user.agrees_to_write(&event) {
             revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
@@ -47,15 +54,32 @@ pub(super) fn TextChangedOptions(
                 <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
                     "Restore revision " {newest}
                 </button>
-                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_go_back()>
+                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_leave_out()>
                     "Merge revision " {newest} " without it"
                 </button>
             </div>
-            <Show when=can_go_back>
-                <p class="small">"If you merge now, the later changes and the comments on them move to a new proposal."</p>
-            </Show>
+            <Show when=can_leave_out><MovingComments moving/></Show>
+            {move || obstacle.get().map(|obstacle| view! { <p class="small">{obstacle}</p> })}
             <CallError of=revert.value()/>
         </section>
     }
     .into_any()
+}
+
+#[component]
+fn MovingComments(moving: Signal<Vec<ThreadId>>) -> impl IntoView {
+    let threads = expect_context::<ProposalPageContext>().margin.threads;
+    let row = |thread: &Thread| format!("{}: “{}”", thread.started_by().map_or("", |by| by.name.as_str()), first_words(thread));
+    move || {
+        let rows: Vec<String> = threads.with(|all| all.iter().filter(|thread| moving.read().contains(&thread.id)).map(row).collect());
+        let comments = match rows.len() {
+            0 => "",
+            1 => " This comment moves there too, with its answers, and is no part of the decision:",
+            _ => " These comments move there too, with their answers, and are no part of the decision:",
+        };
+        let list = (!rows.is_empty()).then(|| {
+            view! { <ul class="plain small" aria-label="Comments that move">{rows.into_iter().map(|row| view! { <li>{row}</li> }).collect_view()}</ul> }
+        });
+        view! { <p class="small">{format!("If you merge now, the later changes move to a new proposal.{comments}")}</p> {list} }.into_any()
+    }
 }
