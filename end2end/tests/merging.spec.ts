@@ -6,11 +6,32 @@ import { act, bar, editor, hydrated, saved, typeAtEnd } from '../fixtures/pages/
 test('a merge leaves out later edits and arrives in another proposal that changed the same lines', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const [api, reviewer] = [team.restClient(ann.email), team.restClient(rita.email)]
-  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
+  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEach payment is written twice.\n')
   await api.send(proposal)
   await reviewer.review(proposal, 1, 'approve')
-  await api.merge(proposal, 1)
   const page = (number: number, view: string) => `/teams/${team.slug}/designs/1/proposals/${number}/${view}`
+
+  await test.step('the dialog asks again when a co-author sends another revision', async () => {
+    const dialog = mergeDialog(ann.page)
+    await ann.page.goto(page(1, 'review'))
+    await hydrated(ann.page)
+    await act(ann.page, 'Merge')
+    await dialog.getByLabel('What was decided, and why?').fill('Twice is enough.')
+    const coAuthor = team.restClient(team.addMember('Cy'))
+    await coAuthor.edit(proposal, 'Each', 'Every')
+    await reviewer.review(proposal, await coAuthor.send(proposal), 'approve')
+    const notice = dialog.getByRole('region', { name: 'A newer revision' })
+    await expect(notice).toContainText('The text has changed: revision 2 was sent')
+    await expect(dialog).toHaveAccessibleName('Merge revision 1')
+    await expect(dialog.getByRole('button', { name: 'Merge', exact: true })).toBeDisabled()
+    await ann.page.keyboard.press('ControlOrMeta+Enter')
+    await expect(notice).toBeFocused()
+    await notice.getByRole('button', { name: 'Continue with revision 2' }).click()
+    await expect(dialog).toHaveAccessibleName('Merge revision 2')
+    await expect(dialog.getByLabel('What was decided, and why?')).toHaveValue('Twice is enough.')
+    await confirmMerge(ann.page)
+  })
+
   const [other, merged] = [await api.propose(1, 'Three times'), await api.propose(1, 'Four times')]
   for (const [changed, words] of [[other, 'three times'], [merged, 'four times']] as const) {
     await api.edit(changed, 'twice', words)

@@ -78,6 +78,11 @@ impl<F: Operation> Call<F> {
         self.state.value.read_only()
     }
 
+    /// Forgets the last response.
+    pub fn clear(self) {
+        self.state.value.set(None);
+    }
+
     /// Sends an operation from code instead of a form.
     pub fn send(self, operation: &F) {
         self.post(backend::JSON, backend::encode(operation));

@@ -3,6 +3,7 @@
 mod built;
 mod point_row;
 mod points;
+mod shown_revision;
 mod sorting;
 mod text_changed;
 
@@ -24,6 +25,7 @@ use model::sentence::list_names;
 
 use self::built::{BUILT, BuiltQuestion};
 use self::points::MergePoints;
+use self::shown_revision::{NewerRevisionNotice, ShownRevision, reveal_notice};
 use self::sorting::Sorting;
 use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
@@ -40,6 +42,7 @@ use crate::routes::proposal_parts;
 /// What the person enters, and the two ways to send it.
 #[derive(Clone, Copy)]
 struct MergeForm {
+    revision: ShownRevision,
     summary: FieldDraft,
     today: SummaryAnswer,
     /// The answer to "Is this amendment built too?".
@@ -57,25 +60,36 @@ impl MergeForm {
         let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), why);
         let earlier = Signal::derive(move || sorting.offered.with(|offered| offered.as_ref()?.summary.clone()));
         let today = SummaryAnswer::new(&ctx.margin.proposal.to_string(), earlier);
-        let form = Self { summary, today, built: RwSignal::new(None), sorting, merge: Call::new(), apart: Call::new() };
+        let form = Self {
+            revision: ShownRevision::new(ctx),
+            summary,
+            today,
+            built: RwSignal::new(None),
+            sorting,
+            merge: Call::new(),
+            apart: Call::new(),
+        };
         Effect::new(move |_| {
             if sorting.offered.with(|offered| offered.as_ref().is_some_and(|offered| offered.describes_built)) {
                 form.built.update(|answer| *answer = answer.or(Some(BUILT)));
             }
         });
         let (ctx, on_merged) = (*ctx, open_design(&form));
-        Effect::new(move |_| match form.merge.value().get() {
-            Some(Ok(merged)) => on_merged.run(merged),
-            Some(Err(AppError::Conflict { .. })) => {
-                ctx.refresh();
-                ctx.margin.threads.refetch();
-            }
-            _ => {}
-        });
+        for response in [form.merge.value(), form.apart.value()] {
+            Effect::new(move |_| match response.get() {
+                Some(Ok(merged)) => on_merged.run(merged),
+                Some(Err(AppError::Conflict { .. })) => {
+                    ctx.refresh();
+                    ctx.margin.threads.refetch();
+                }
+                _ => {}
+            });
+        }
+        // A refusal speaks of the revision that was shown then.
         Effect::new(move |_| {
-            if let Some(Ok(merged)) = form.apart.value().get() {
-                on_merged.run(merged);
-            }
+            form.revision.number.track();
+            form.merge.clear();
+            form.apart.clear();
         });
         form
     }
@@ -83,7 +97,10 @@ impl MergeForm {
     /// Merges, or focuses what is missing. The browser has already done so for empty fields.
     fn submit(&self, ctx: &ProposalPageContext, event: &SubmitEvent, is_blocked: bool) {
         event.prevent_default();
-        let (proposal, revision) = (ctx.margin.proposal, ctx.newest_revision());
+        if self.revision.is_replaced.get() {
+            return reveal_notice();
+        }
+        let (proposal, revision) = (ctx.margin.proposal, self.revision.number.get());
         let (summary, risks) = (self.summary.text.get(), self.sorting.added_risks());
         if summary.trim().is_empty() {
             return reveal_first(".merge-form textarea".into());
@@ -125,11 +142,14 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     let loaded =
         Memo::new(move |before: Option<&Option<_>>| choices.value().get().and_then(Result::ok).or_else(|| before.cloned().flatten()));
     let form = MergeForm::new(&ctx, Sorting::new(ctx.margin.proposal, loaded));
-    let gate = Memo::new(move |_| board.value().get().and_then(Result::ok).map(|board| board.gate));
+    let ShownRevision { number: revision, is_replaced } = form.revision;
+    // The board speaks of the newest revision.
+    let own_board = move || board.value().get().and_then(Result::ok).filter(|_| !is_replaced.get());
+    let gate = Memo::new(move |_| own_board().map(|board| board.gate));
     let blocked = Signal::derive(move || loaded.with(Option::is_none) || !gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met)));
     let text_changed = move || {
         let refused = matches!(form.merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
-        refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
+        !is_replaced.get() && (refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision)))
     };
     let moving = Signal::derive(move || loaded.with(|choices| choices.as_ref().map_or_default(|choices| choices.moving.clone())));
     let obstacle = Signal::derive(move || loaded.with(|choices| choices.as_ref()?.needs_later_edits.clone()));
@@ -137,16 +157,11 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     let awaited = Memo::new(move |_| {
         ctx.page.with(|page| page.awaited.iter().filter(|one| one.id != Some(ctx.account())).cloned().collect::<Vec<_>>())
     });
-    let label = move || match &awaited.get()[..] {
-        [] => "Merge".to_owned(),
-        [only] => format!("Merge without {}", only.name),
-        _ => "Merge without them".to_owned(),
-    };
     let is_first = Signal::derive(move || ctx.page.with(ProposalPage::is_design));
     view! {
-        <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
+        <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", revision.get()))>
             <form class="stack merge-form" on:submit=submit on:keydown=on_key>
-                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| say_approvals(&board.reviews))}</p>
+                <p class="muted small">{move || own_board().map(|board| say_approvals(&board.reviews))}</p>
                 {move || say_missing(&awaited.get()).map(|missing| view! { <Notice tone=Tone::Warning>{missing}</Notice> })}
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
@@ -161,15 +176,29 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <CallError of=form.merge.value()/>
                 <CallError of=form.apart.value()/>
                 <Show when=text_changed><TextChangedOptions pending=form.apart.pending() moving obstacle/></Show>
-                <div class="actions">
-                    <p class="muted small">{move || form.sorting.describe()}</p>
-                    <button type="button" class="button quiet" on:click=move |_| open.set(false)>
-                        {move || if awaited.read().is_empty() { "Cancel" } else { "Wait" }}
-                    </button>
-                    <SubmitButton pending=form.merge.pending() blocked>{label}</SubmitButton>
-                </div>
+                {actions(&form, awaited, blocked)}
             </form>
         </Dialog>
+    }
+    .into_any()
+}
+
+fn actions(&MergeForm { revision, sorting, merge, .. }: &MergeForm, awaited: Memo<Vec<Person>>, blocked: Signal<bool>) -> AnyView {
+    let open = expect_context::<Dialogs>().merging;
+    let label = move || match &awaited.get()[..] {
+        [] => "Merge".to_owned(),
+        [only] => format!("Merge without {}", only.name),
+        _ => "Merge without them".to_owned(),
+    };
+    view! {
+        <div class="actions">
+            <Show when=move || revision.is_replaced.get()><NewerRevisionNotice shown=revision.number/></Show>
+            <p class="muted small">{move || sorting.describe()}</p>
+            <button type="button" class="button quiet" on:click=move |_| open.set(false)>
+                {move || if awaited.read().is_empty() { "Cancel" } else { "Wait" }}
+            </button>
+            <SubmitButton pending=merge.pending() blocked>{label}</SubmitButton>
+        </div>
     }
     .into_any()
 }

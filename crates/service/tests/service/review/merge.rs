@@ -86,6 +86,8 @@ async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     assert_eq!(conflict_code(refused), "text-moved-on");
     world.send(proposal).await.unwrap();
     assert_eq!(conflict_code(merge(1).await), "not-newest-revision");
+    let without_later_edits = api::proposals::MergeRevisionOnly::new(proposal, 1);
+    assert_eq!(conflict_code(world.service.call(&world.ada, without_later_edits).await), "not-newest-revision");
     world.review(&world.bo, proposal, 2, Verdict::Approve).await.unwrap();
     sqlx::query("update designs set version = 1").execute(&world.db).await.unwrap();
     assert_eq!(conflict_code(merge(2).await), "base-moved");
