@@ -132,7 +132,7 @@ pub(super) fn NewTextForm(new_text: NewText, disabled: Memo<bool>) -> impl IntoV
         margin.user.agrees_to_write(&event);
     };
     view! {
-        <form class="thread-form" on:submit=submit>
+        <form class="thread-form" on:submit=submit on:keydown=submit_on_enter>
             <textarea
                 class="input"
                 rows="4"
@@ -141,7 +141,6 @@ pub(super) fn NewTextForm(new_text: NewText, disabled: Memo<bool>) -> impl IntoV
                 node_ref=new_text.field
                 prop:value=move || new_text.typed()
                 on:input=move |event| new_text.set_typed(&event_target_value(&event))
-                on:keydown=submit_on_enter
             ></textarea>
             <div class="line">
                 <button class="button soft compact" data-usual="" disabled=disabled on:click=ask_reviewer>"Use this text"</button>

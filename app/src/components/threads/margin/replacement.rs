@@ -11,7 +11,6 @@ use model::thread::{NewThread, ThreadTarget};
 
 use super::state::MarginState;
 use super::stored_draft::replacement_key;
-use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Call, CallError, Skeleton, Toasts, focus_field};
 use crate::{backend, editor};
 
@@ -52,7 +51,7 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
     let text = move || replacement.get().map_or_default(|(_, typed, _)| typed);
     view! {
         <Show when=move || replacement.with(Option::is_some)>
-            <textarea class="input" aria-label="Replace with" node_ref=field prop:value=text on:input=on_input on:keydown=submit_on_enter></textarea>
+            <textarea class="input" aria-label="Replace with" node_ref=field prop:value=text on:input=on_input></textarea>
         </Show>
         <Show when=move || opened.with(Option::is_none)><Skeleton/></Show>
         <CallError of=opened.read_only()/>
