@@ -5,12 +5,12 @@ use std::collections::HashMap;
 use db::gates::{GateRows, Wanted};
 use db::reviews::ReviewRow;
 use model::approval::{IneligibleReason, SubmittedVerdict, VerdictOutcome};
+use model::decision::Vote;
 use model::gate::{CommentTimeFacts, GateFacts};
 use model::ids::ProposalId;
 use model::owner::Owner;
 use model::policy::{ApprovalScope, Policy};
-use model::proposal::ProposalState;
-use model::review::Verdict;
+use model::review::{ReviewStatus, Verdict};
 use sqlx::PgConnection;
 use time::{OffsetDateTime, UtcOffset};
 
@@ -61,7 +61,11 @@ async fn assemble(
     (rows, mut reviews): (GateRows, Vec<ReviewRow>),
     now: OffsetDateTime,
 ) -> Result<GateInput> {
-    if context.state != ProposalState::Merged {
+    if let Some(version) = context.merged_version {
+        for decision in db::decisions::list_briefs(&mut *db, context.design, Some(version)).await? {
+            discount_as_recorded(&mut reviews, &decision.votes);
+        }
+    } else {
         for review in &mut reviews {
             discount_approval(review, policy);
         }
@@ -114,6 +118,16 @@ fn discount_approval(review: &mut ReviewRow, policy: Policy) {
         *outcome = VerdictOutcome::Ineligible(IneligibleReason::Machine);
     } else if review.is_by_token && policy.needs_browser() {
         *outcome = VerdictOutcome::Ineligible(IneligibleReason::Token);
+    }
+}
+
+/// Marks the approvals that a merge did not count, whatever the rules and the roles have become since.
+fn discount_as_recorded(reviews: &mut [ReviewRow], votes: &[Vote]) {
+    for ReviewRow { submitted, at, .. } in reviews {
+        let vote = votes.iter().rfind(|vote| (vote.at, vote.by.id, vote.verdict) == (*at, submitted.by.id, submitted.verdict));
+        if let (VerdictOutcome::Active, Some(ReviewStatus::Barred(why))) = (submitted.outcome, vote.map(|vote| &vote.standing)) {
+            submitted.outcome = VerdictOutcome::Ineligible(*why);
+        }
     }
 }
 

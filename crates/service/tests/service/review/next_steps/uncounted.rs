@@ -1,7 +1,7 @@
 //! An approval that does not count says so, with the same reason, wherever it is shown.
 
 use api::designs::BrowseDesigns;
-use api::proposals::{GetProposal, SendForReview};
+use api::proposals::{GetProposal, MergeProposal, SendForReview};
 use api::reviews::GetReviewBoard;
 use api::tokens::CreateToken;
 use model::approval::{IneligibleReason, Uncounted, say_approvals};
@@ -51,4 +51,11 @@ async fn an_approval_by_a_token_once_the_rules_need_a_browser(db: PgPool) {
     world.service.call(&world.di, set_policy(SLUG, Policy { browser_approvals: Some(true), ..Policy::default() })).await.unwrap();
     let why = Uncounted::Ineligible(IneligibleReason::Token);
     assert_said_everywhere(&world, proposal, why, "Bo’s approval does not count: it was not given in a browser").await;
+
+    world.review(&world.di, proposal, 1, Verdict::Approve).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    world.service.call(&world.di, set_policy(SLUG, Policy { browser_approvals: Some(false), ..Policy::default() })).await.unwrap();
+    let board = world.service.call(&world.ada, GetReviewBoard { proposal }).await.unwrap();
+    assert_eq!(board.reviewers.iter().map(|one| one.uncounted).collect::<Vec<_>>(), [Some(why), None], "as the decision recorded it");
+    assert_eq!(board.reviews.iter().map(|one| one.uncounted).collect::<Vec<_>>(), [None, Some(why)]);
 }
