@@ -10,11 +10,15 @@ use uuid::Uuid;
 
 use crate::Writer;
 
+/// As a revision's number, the version whose merge left out the edits that the proposal began with.
+pub const LEFT_OUT_OF: i32 = 0;
+
 /// A change between a revision and the live text, as it was when it was chosen.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ChosenChange {
     /// The revision's proposal. A thread can move to another proposal, whose revisions have the same numbers.
     pub proposal: ProposalId,
+    /// [`LEFT_OUT_OF`] if the change came with its thread from a merged proposal.
     pub revision: i32,
     /// The UTF-16 range in the revision, which never changes. Empty for an addition.
     pub old: (u32, u32),
@@ -57,6 +61,29 @@ pub async fn set_in_comment(db: &mut Writer, comment: CommentId, changes: &[Chos
 pub async fn find_in_comment(db: impl PgExecutor<'_>, comment: CommentId) -> sqlx::Result<Vec<ChosenChange>> {
     let query = sqlx::query_scalar!(r#"select changes as "changes: Json<Vec<ChosenChange>>" from comments where id = $1"#, comment.0);
     Ok(query.fetch_optional(db).await?.flatten().map_or_default(|json| json.0))
+}
+
+/// Lists what each of a thread's answers carries, also everybody's unsent ones.
+pub async fn list_by_answer(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Vec<(CommentId, Vec<ChosenChange>)>> {
+    let query = sqlx::query!(
+        r#"
+        select id as "id!", changes as "changes!: Json<Vec<ChosenChange>>" from comments where thread = $1 and changes is not null
+        union all
+        select id, changes from drafts where thread = $1 and changes is not null
+        "#,
+        thread.0,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(|row| (CommentId(row.id), row.changes.0)).collect())
+}
+
+/// Replaces the changes of an answer, whether it is posted or unsent.
+pub async fn replace(db: &mut Writer, answer: CommentId, changes: &[ChosenChange]) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "with drafted as (update drafts set changes = $2 where id = $1) update comments set changes = $2 where id = $1",
+        answer.0,
+        Json(changes) as _,
+    );
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Lists these threads' answers that carry changes, oldest first. A `viewer` also gets their own drafts and the shared ones that they see.

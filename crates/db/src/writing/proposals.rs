@@ -15,7 +15,7 @@ mod page;
 mod reviewers;
 mod state;
 
-pub use left_out::{find_left_out, find_left_out_title, find_rest, find_rest_number, mark_left_out};
+pub use left_out::{find_left_out, find_left_out_of, find_left_out_title, find_rest, find_rest_number, mark_left_out};
 pub use page::{find_base_version, find_page, list_revisions};
 pub use reviewers::{MemberLookup, find_members_by_email, search_reviewers};
 pub use state::{close, hold, list_open, release, reopen};

@@ -48,6 +48,7 @@ mod conclusions;
 mod judge;
 mod later_fixes;
 mod later_threads;
+mod objections;
 mod outcomes;
 mod record;
 mod revision_only;
@@ -112,6 +113,10 @@ impl Service {
             document = revision_document(&mut change.tx, proposal, revision).await?;
         }
         let gate_input = judge::require_gate(&mut change.tx, &context, &newest, change.at).await?;
+        let moving = later.as_ref().map_or_default(|later| later.threads.as_slice());
+        if let Some(obstacle) = objections::find_obstacle(&mut change.tx, &context, revision, moving).await? {
+            return Err(Error::conflict("gate-not-met", obstacle));
+        }
         let merge = PreparedMerge { version: next_number(context.version, context.version_floor), context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
         let rest = match later {

@@ -80,3 +80,9 @@ pub async fn find_left_out_title(db: impl PgExecutor<'_>, proposal: ProposalId) 
     );
     query.fetch_optional(db).await
 }
+
+/// Returns the version that a proposal's first edits were left out of, and when that was.
+pub async fn find_left_out_of(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Option<(i32, time::OffsetDateTime)>> {
+    let query = sqlx::query!("select left_out_of, created_at from proposals where id = $1", proposal.0);
+    Ok(query.fetch_optional(db).await?.and_then(|row| Some((row.left_out_of?, row.created_at))))
+}

@@ -13,7 +13,7 @@ use rooms::document::Document;
 use time::{Date, Duration};
 
 use super::conclusions::{Conclusions, plain_words};
-use super::later_threads;
+use super::{later_threads, objections};
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::library::designs::describes_what_was_built;
 use crate::review::decisions::follow_ups::MAX_PEOPLE;
@@ -78,7 +78,7 @@ impl Service {
         }
         let mut db = self.db.acquire().await?;
         let later = later_threads::find(&mut db, context.proposal, &newest, Document::dormant(live.state)?, pictures).await?;
-        let obstacle = later_threads::find_obstacle(&mut db, context, newest.number, &later).await?;
+        let obstacle = objections::find_obstacle(&mut db, context, newest.number, &later).await?;
         Ok((later.into_iter().map(|thread| thread.id).collect(), obstacle))
     }
 }

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 
 use db::answer_changes::ChosenChange;
 use db::threads::LaterRow;
-use model::anchor::{AnchorRange, IndexedText, Passage, slice};
+use model::anchor::{AnchorRange, IndexedText, Passage, slice, utf16_len};
 use model::ids::ProposalId;
 use render::{RangePair, Targets};
 use rooms::document::{Damaged, Document};
@@ -30,8 +30,9 @@ impl AnchoredText<'_> {
         Ok(self.index.place(resolved, passage).range().or_else(|| self.index.find_replacement(resolved, passage)).unwrap_or_default())
     }
 
-    fn has(&self, words: &str, (from, to): (u32, u32)) -> bool {
-        self.index.slice(from, to).is_some_and(|text| text.contains(words))
+    fn find_words(&self, words: &str, (from, to): (u32, u32)) -> Option<(u32, u32)> {
+        let start = from + utf16_len(self.index.slice(from, to)?.split_once(words)?.0);
+        Some((start, start + utf16_len(words)))
     }
 }
 
@@ -50,37 +51,58 @@ pub(super) async fn load_removed(db: &mut PgConnection, proposal: ProposalId, ro
     Ok(removed)
 }
 
-/// Returns for each row whether it has a Done whose fix is in the live text and not in the revision.
+/// The fix of a thread's Done answers, as far as it is in the later edits.
+#[derive(Clone, Default)]
+pub(super) struct LaterFix {
+    is_in_passage: bool,
+    /// The changes that the answers carry, each with its ranges in the revision and in the live text.
+    pub carried: Vec<(ChosenChange, RangePair)>,
+}
+
+impl LaterFix {
+    pub fn exists(&self) -> bool {
+        self.is_in_passage || !self.carried.is_empty()
+    }
+}
+
+/// Returns for each row what the live text has of its fix and the revision lacks. `revision` names the `sent` text.
 pub(super) fn find(
     rows: &[LaterRow],
     removed: &RemovedWords,
-    sent: &mut AnchoredText<'_>,
+    (revision, sent): ((ProposalId, i32), &mut AnchoredText<'_>),
     live: &mut AnchoredText<'_>,
     targets: &Targets,
-) -> Result<Vec<bool>, Damaged> {
+) -> Result<Vec<LaterFix>, Damaged> {
     if rows.iter().all(|row| row.done.is_none()) {
-        return Ok(vec![false; rows.len()]);
+        return Ok(vec![LaterFix::default(); rows.len()]);
     }
     let mut passages: Vec<RangePair> = Vec::new();
     for LaterRow { range, passage, .. } in rows {
         passages.push((sent.find(range.as_ref(), passage)?, live.find(range.as_ref(), passage)?));
     }
     let changes = render::list_changes(sent.markdown, live.markdown, &passages, &[], targets);
-    let mut is_later = |chosen: &ChosenChange| -> Result<bool, Damaged> {
-        if let Some((range, passage)) = &chosen.new {
-            let (from, to) = live.find(Some(range), passage)?;
-            return Ok(changes.iter().any(|change| change.new.0.max(from) < change.new.1.min(to)));
-        }
-        let Some(words) = removed.get(&(chosen.revision, chosen.old)) else { return Ok(false) };
-        Ok(changes.iter().any(|change| sent.has(words, change.old) && !live.has(words, change.new)))
+    let overlap = |one: (u32, u32), other: (u32, u32)| one.0.max(other.0) < one.1.min(other.1);
+    let mut place = |chosen: &ChosenChange| -> Result<Option<RangePair>, Damaged> {
+        let old = if (chosen.proposal, chosen.revision) == revision {
+            Some(chosen.old)
+        } else {
+            removed.get(&(chosen.revision, chosen.old)).filter(|_| chosen.new.is_none()).and_then(|words| {
+                let mut without = changes.iter().filter(|change| live.find_words(words, change.new).is_none());
+                without.find_map(|change| sent.find_words(words, change.old))
+            })
+        };
+        let new = chosen.new.as_ref().map(|(range, passage)| live.find(Some(range), passage)).transpose()?;
+        let (old, new) = (old.unwrap_or_default(), new.unwrap_or_default());
+        Ok(changes.iter().any(|change| overlap(change.old, old) || overlap(change.new, new)).then_some((old, new)))
     };
-    let mut fixed = Vec::new();
+    let mut fixes = Vec::new();
     for (index, row) in rows.iter().enumerate() {
-        let mut is_fixed = row.done.is_some() && changes.iter().any(|change| change.passages.contains(&index));
+        let is_in_passage = row.done.is_some() && changes.iter().any(|change| change.passages.contains(&index));
+        let mut carried = Vec::new();
         for chosen in row.done.iter().flatten() {
-            is_fixed = is_fixed || is_later(chosen)?;
+            carried.extend(place(chosen)?.map(|ranges| (chosen.clone(), ranges)));
         }
-        fixed.push(is_fixed);
+        fixes.push(LaterFix { is_in_passage, carried });
     }
-    Ok(fixed)
+    Ok(fixes)
 }

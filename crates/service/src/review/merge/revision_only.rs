@@ -26,7 +26,7 @@ pub(super) struct LaterEdits {
     text: String,
     /// The pictures that differ from the revision's.
     pictures: PictureMap,
-    threads: Vec<LaterThread>,
+    pub threads: Vec<LaterThread>,
     /// The first writer first.
     writers: Vec<AccountId>,
     unnamed: Vec<UnnamedEdits>,
@@ -69,9 +69,6 @@ impl LaterEdits {
             return Ok(None);
         }
         let threads = later_threads::find(&mut change.tx, proposal, newest, live, shown).await?;
-        if let Some(obstacle) = later_threads::find_obstacle(&mut change.tx, context, newest.number, &threads).await? {
-            return Err(Error::conflict("gate-not-met", obstacle));
-        }
         let writers = db::authors::list_since(&mut *change.tx, proposal, newest.number).await?;
         let unnamed = db::returned_edits::take_unnamed(&mut change.tx, proposal, newest.seq).await?;
         Ok(Some(Self { title, text, pictures, threads, writers, unnamed }))

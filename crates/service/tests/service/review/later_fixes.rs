@@ -1,15 +1,20 @@
 //! Merging a revision without the later edits that answered its comments.
 
 use api::designs::GetDecision;
-use api::proposals::{GetMergeChoices, GetProposal, MergeRevisionOnly};
+use api::proposals::{GetMergeChoices, GetProposal, MergeProposal, MergeRevisionOnly, RestoreRevision, SendForReview};
 use api::reviews::GetGate;
 use api::suggestions::AcceptSuggestion;
-use api::threads::{AnswerPoint, CommentOnQuote, DiffPoints, DismissThread, ListThreads, PostReply, ResolveThread, SetThreadKind};
+use api::threads::{
+    AnswerPoint, CommentOnQuote, DiffPoints, DismissThread, ListThreads, OfferChanges, PostReply, ResolveThread, SetThreadKind,
+};
+use api::why::GetPassageHistory;
+use model::account::Caller;
 use model::gate::RequirementName::NoBlockingThread;
 use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
 use model::revision::ComparisonSide;
-use model::thread::{Kind, Outcome, Thread};
+use model::thread::{CarriedChange, ChangeChoice, Kind, Outcome, Thread};
+use model::why::ExplainedText;
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, conflict_code};
 
@@ -69,6 +74,22 @@ impl Scene {
     async fn recorded_answers(&self) -> Vec<(ThreadId, String)> {
         let decision = self.world.service.call(&self.world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
         decision.exchanges.iter().flat_map(|said| said.replies.iter().map(|reply| (said.thread, reply.body.clone()))).collect()
+    }
+
+    /// Returns the words of the changes that a card shows as carried.
+    async fn carried(&self, who: &Caller, proposal: ProposalId, to: ComparisonSide, thread: ThreadId) -> String {
+        let diff = self.world.service.call(who, DiffPoints { proposal, to, threads: vec![thread] }).await.unwrap().remove(0);
+        let words = |change| match change {
+            CarriedChange::Shown { html, .. } => html,
+            other => panic!("{other:?}"),
+        };
+        diff.carried.into_iter().map(words).collect()
+    }
+
+    /// Returns the words of the changes that Ada's picker has ticked.
+    async fn ticked(&self, thread: ThreadId) -> String {
+        let offered = self.world.service.call(&self.world.ada, OfferChanges { thread, choice: ChangeChoice::default() }).await.unwrap();
+        offered.into_iter().filter(|change| change.is_ticked).map(|change| change.html).collect()
     }
 
     async fn refusal(&self) -> String {
@@ -168,4 +189,76 @@ async fn an_accepted_suggestion_that_was_dismissed_moves_and_blocks_the_new_prop
     assert!(gate.requirements.iter().any(|one| one.name == NoBlockingThread && !one.passes()));
     let decision = service.call(ada, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     assert_eq!(decision.gate.requirements.iter().flat_map(|one| &one.dismissed).map(|one| one.thread).collect::<Vec<_>>(), [thread]);
+}
+
+#[testkit::test]
+async fn a_moved_answer_shows_the_words_that_it_carries_until_its_own_merge_and_after(db: PgPool) {
+    let scene = Scene::new(db).await;
+    let World { service, ada, bo, di, .. } = &scene.world;
+    let (posted, unsent) = (scene.comment("sign", Kind::Question).await, scene.comment("", Kind::Question).await);
+    scene.edit("year", "month").await;
+    scene.edit(" Nobody is told.", "").await;
+    scene.edit("five", "eight").await;
+    scene.post(posted, Outcome::Done, &["a month", "Nobody is told"]).await;
+    let offered = service.call(ada, OfferChanges { thread: unsent, choice: ChangeChoice::default() }).await.unwrap();
+    let ticked = offered.into_iter().filter(|change| change.html.contains("eight")).map(|change| change.name).collect();
+    let changes = ChangeChoice { ticked, ..ChangeChoice::default() };
+    service.call(ada, AnswerPoint { changes, ..AnswerPoint::new(unsent, Outcome::Done, "") }).await.unwrap();
+    let (fix, picked) = (scene.carried(bo, scene.proposal, ComparisonSide::Live, posted).await, scene.ticked(unsent).await);
+    assert!(fix.contains("<ins>month</ins>") && fix.contains("Nobody is told") && picked.contains("<ins>eight</ins>"), "{fix} {picked}");
+
+    let (rest, _) = scene.merge_without(1).await;
+    assert_eq!(scene.carried(bo, rest, ComparisonSide::Live, posted).await, fix);
+    assert_eq!(scene.ticked(unsent).await, picked);
+
+    scene.world.write(ada, rest, &scene.world.text(rest).await.replace("# Hooks\n", "# Hooks\n\nAn opening.\n")).await;
+    service.call(di, SendForReview::new(rest, Vec::new())).await.unwrap();
+    assert_eq!(scene.carried(bo, rest, ComparisonSide::Revision(1), posted).await, fix);
+    assert_eq!(scene.carried(ada, rest, ComparisonSide::Revision(1), unsent).await, picked);
+    assert_eq!(scene.ticked(unsent).await, picked, "Di's Send leaves Ada's private answer unsent");
+
+    scene.satisfy(posted).await;
+    scene.world.review(bo, rest, 1, Verdict::Approve).await.unwrap();
+    service.call(ada, MergeProposal::new(rest, 1)).await.unwrap();
+    let text = ExplainedText::Accepted { team: SLUG.into(), number: 1, version: 2 };
+    let history = service.call(bo, GetPassageHistory { text, id: posted }).await.unwrap();
+    let settled = history.entries.into_iter().filter_map(|entry| entry.thread).find(|thread| thread.id == posted).unwrap();
+    assert_eq!(settled.change.unwrap().replace("<br>", ""), fix);
+}
+
+#[testkit::test]
+async fn undoing_a_carried_fix_gets_no_merge_past_a_blocking_comment(db: PgPool) {
+    let scene = Scene::new(db).await;
+    let (World { service, ada, bo, .. }, proposal) = (&scene.world, scene.proposal);
+    let thread = scene.comment("sign", Kind::Blocking).await;
+    scene.edit("year", "month").await;
+    scene.post(thread, Outcome::Done, &["a month"]).await;
+    scene.satisfy(thread).await;
+    service.call(ada, RestoreRevision { proposal, revision: 1 }).await.unwrap();
+    assert_eq!(conflict_code(service.call(ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
+    scene.edit("May", "June").await;
+    assert_eq!(scene.refusal().await, "gate-not-met", "another edit is no way round");
+    scene.edit("June", "May").await;
+    scene.world.review(bo, proposal, 1, Verdict::Approve).await.unwrap();
+    service.call(ada, MergeProposal::new(proposal, 1)).await.unwrap();
+}
+
+#[testkit::test]
+async fn a_fix_that_counts_from_an_earlier_revision_stops_only_the_revision_that_lacks_it(db: PgPool) {
+    let scene = Scene::new(db).await;
+    let (World { service, ada, bo, di, .. }, proposal) = (&scene.world, scene.proposal);
+    let (kept, undone) = (scene.comment("sign", Kind::Blocking).await, scene.comment("May", Kind::Blocking).await);
+    scene.edit("year", "month").await;
+    scene.world.send(proposal).await.unwrap();
+    scene.world.review(di, proposal, 2, Verdict::Approve).await.unwrap();
+    scene.edit("five", "eight").await;
+    scene.post(kept, Outcome::Done, &["a month"]).await;
+    scene.satisfy(kept).await;
+    assert_eq!(service.call(ada, GetMergeChoices { proposal }).await.unwrap().needs_later_edits, None);
+    scene.post(undone, Outcome::Done, &["eight"]).await;
+    scene.satisfy(undone).await;
+    scene.edit("eight", "five").await;
+    assert_eq!(conflict_code(service.call(ada, MergeProposal::new(proposal, 2)).await), "gate-not-met");
+    scene.world.review(bo, proposal, 2, Verdict::Approve).await.unwrap();
+    service.call(ada, MergeProposal::new(proposal, 2)).await.unwrap();
 }

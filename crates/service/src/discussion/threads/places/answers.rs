@@ -1,7 +1,7 @@
 //! The changes that an answer carries. An author chooses them ([`choose`]), and cards and "Why?" show them ([`carried`]).
 //!
 //! A chosen change is a range of the comment's revision and a passage of the live text. It stands for whichever of today's changes touch
-//! either, so a later edit of the same words shows too.
+//! either, so a later edit of the same words shows too. If a merge moves it to a new proposal, the merge's version is its revision there.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 use super::texts::{AnchoredText, ThreadTexts};
 use crate::blocking::run_cpu;
-use crate::{Result, Service};
+use crate::{Error, Result, Service};
 
 mod carried;
 mod choose;
@@ -39,7 +39,8 @@ struct TextPair {
 
 impl TextPair {
     async fn load(texts: &mut ThreadTexts<'_>, revision: i32, to: ComparisonSide) -> Result<Self> {
-        let (old, new) = (texts.load(ComparisonSide::Revision(revision)).await?, texts.load(to).await?);
+        let from = texts.side_of(revision).await?.ok_or_else(|| Error::not_found("revision"))?;
+        let (old, new) = (texts.load(from).await?, texts.load(to).await?);
         let (before, places) = (texts.place(&old).await?, texts.place_with_replacements(&new).await?);
         let passages = before.iter().zip(&places).map(|(old, new)| (old.unwrap_or_default(), new.unwrap_or_default())).collect();
         Ok(Self { revision, old, new, rows: texts.rows.clone(), passages })

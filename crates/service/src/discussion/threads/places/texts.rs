@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use db::answer_changes::LEFT_OUT_OF;
 use db::context::ProposalContext;
 use db::threads::ThreadRow;
 use model::anchor::{AnchorRange, Placement};
@@ -112,6 +113,15 @@ impl<'a> ThreadTexts<'a> {
             None => None,
         };
         Ok(if let Some(ComparisonSide::Revision(number)) = origin { Some(number) } else { rechecked.or_else(|| self.revision_of(row)) })
+    }
+
+    /// Returns the text that the number of a chosen change's revision stands for, if there is one.
+    pub async fn side_of(&self, revision: i32) -> Result<Option<ComparisonSide>> {
+        if revision != LEFT_OUT_OF {
+            return Ok(self.sent_at(revision).map(|_| ComparisonSide::Revision(revision)));
+        }
+        let left_out = db::proposals::find_left_out_of(&self.service.db, self.context.proposal).await?;
+        Ok(left_out.map(|(version, _)| ComparisonSide::Version(version)))
     }
 
     /// Returns when a revision was sent, or `None` if there is no such revision.

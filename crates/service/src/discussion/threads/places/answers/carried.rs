@@ -27,7 +27,7 @@ pub(crate) struct Carried {
 type Chosen<'a> = (usize, &'a AnswerRow, &'a ChosenChange);
 
 impl Carried {
-    /// Returns the changes that were chosen before the thread moved to this proposal, which has no revision to compare them with.
+    /// Returns the changes that did not come with the thread to this proposal, which has no text to compare them with.
     fn moved(answer: &AnswerRow, proposal: ProposalId) -> Option<Self> {
         let changes: Vec<_> = answer.changes.iter().filter(|change| change.proposal != proposal).map(|_| CarriedChange::Moved).collect();
         (!changes.is_empty()).then(|| Self { thread: answer.thread, revision: 0, changes, blocks: Blocks::default(), places: Vec::new() })
@@ -72,7 +72,7 @@ impl Service {
         let mut texts = ThreadTexts::open(self, proposal, placed).await?;
         let sent = if let ComparisonSide::Revision(number) = to { texts.sent_at(number) } else { None };
         for (revision, threads) in by_revision.into_iter().rev() {
-            if texts.sent_at(revision).is_some() && texts.can_load(ComparisonSide::Revision(revision)) {
+            if texts.side_of(revision).await?.is_some_and(|side| texts.can_load(side)) {
                 let pair = TextPair::load(&mut texts, revision, to).await?;
                 let ranges = |chosen: &Vec<Chosen<'_>>| chosen.iter().map(|&(index, _, change)| pair.place_of(change, index)).collect();
                 let apart = threads.values().map(ranges).collect();

@@ -35,8 +35,11 @@ impl Handle<ListEmptyAnswers> for Service {
         let (rechecked, mut by_revision) = (db::reviews::list_rechecked(&self.db, proposal).await?, BTreeMap::new());
         for row in db::threads::list_by_ids(&self.db, &threads).await? {
             let Some(answer) = empty.iter_mut().find(|answer| answer.thread == row.id && answer.by.is_none()) else { continue };
-            let revision = answers.texts.base_of(&row, rechecked.get(&row.id).copied()).await?;
-            let Some(revision) = revision.filter(|revision| answers.texts.can_load(ComparisonSide::Revision(*revision))) else { continue };
+            let revision = answers.base_of(&row, rechecked.get(&row.id).copied()).await?;
+            let Some(revision) = revision else { continue };
+            if !answers.texts.side_of(revision).await?.is_some_and(|side| answers.texts.can_load(side)) {
+                continue;
+            }
             if let Entry::Vacant(entry) = by_revision.entry(revision) {
                 entry.insert(self.list_uncarried(proposal, &mut answers, revision).await?);
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use db::answer_changes::{AnswerRow, ChosenChange};
+use db::answer_changes::{AnswerRow, ChosenChange, LEFT_OUT_OF};
 use db::comments::CommentRow;
 use db::threads::ThreadRow;
 use model::account::Caller;
@@ -63,6 +63,22 @@ impl<'a> Answers<'a> {
         Ok(Self { proposal, texts: ThreadTexts::open(service, proposal, rows).await?, carrying, unsent })
     }
 
+    /// Returns the revision that a thread's answer chooses its changes from. For a thread that a merge moved here, that is the merge's
+    /// version, unless it is about the later words and a revision has them.
+    pub async fn base_of(&mut self, row: &ThreadRow, rechecked: Option<i32>) -> Result<Option<i32>> {
+        let own = self.texts.base_of(row, rechecked).await?;
+        if rechecked.or(row.revision).is_some() {
+            return Ok(own);
+        }
+        let left_out = db::proposals::find_left_out_of(&self.texts.service.db, self.proposal).await?;
+        let Some((version, _)) = left_out.filter(|(_, at)| row.created <= *at) else { return Ok(own) };
+        let merged = self.texts.load(ComparisonSide::Version(version)).await?;
+        let mut placements = self.texts.rows.iter().zip(&merged.placements);
+        let is_in_version = placements.any(|(other, placement)| other.id == row.id && placement.unchanged().is_some());
+        let has_brought = chosen(&self.carrying).any(|(answer, change)| answer.thread == row.id && change.revision == LEFT_OUT_OF);
+        Ok(own.filter(|_| !is_in_version && !has_brought).or(Some(LEFT_OUT_OF)))
+    }
+
     /// Lists the changes since a revision. The words that an answer carries, or a set of `apart` touches, are changes of their own.
     pub async fn compare(&self, pair: TextPair, mut apart: Vec<Vec<RangePair>>) -> Result<(ChangeList, Carrying<'_>)> {
         let mut places = chosen(&self.carrying).enumerate().map(|(index, (_, change))| pair.place_of(change, index)).collect::<Vec<_>>();
@@ -102,7 +118,7 @@ impl Service {
             answers.texts.probes.push(stand_in(&row, first_probe + index, (decode(positions)?, Passage::default()), self.clock.now()));
         }
         let rechecked = db::reviews::list_rechecked(&self.db, proposal).await?.get(&thread).copied();
-        let Some(revision) = answers.texts.base_of(&row, rechecked).await? else { return Ok(None) };
+        let Some(revision) = answers.base_of(&row, rechecked).await? else { return Ok(None) };
         let pair = TextPair::load(&mut answers.texts, revision, ComparisonSide::Live).await?;
         let (edits, named) = pair.place_choice(choice);
         let apart = named.iter().map(|place| vec![*place]).chain([edits.clone()]).collect();

@@ -2,6 +2,7 @@
 
 use model::anchor::IndexedText;
 use model::ids::ThreadId;
+use model::revision::ComparisonSide;
 use model::sentence::truncate_quote;
 
 use super::ChangeList;
@@ -44,17 +45,21 @@ impl ChangeList {
             (0..sides.len()).filter(|index| matches(&sides[*index][side])).collect::<Vec<_>>()
         };
         let found = [(0, true), (1, true), (0, false), (1, false)].into_iter().map(matching).find(|found| !found.is_empty());
-        let (quote, revision) = (truncate_quote(quote, MAX_CANDIDATE_CHARS), self.texts.revision);
+        let quote = truncate_quote(quote, MAX_CANDIDATE_CHARS);
+        let base = match self.texts.old.side {
+            ComparisonSide::Version(number) => format!("version {number}"),
+            _ => format!("revision {}", self.texts.revision),
+        };
         match found.as_deref() {
             Some([only]) => Ok(*only),
             Some(several) => {
                 let candidates = list(several.iter().map(|index| &sides[*index]));
                 Err(Error::conflict("ambiguous-change", format!("“{quote}” is in several changes. Quote one of these: {candidates}")))
             }
-            None if sides.is_empty() => Err(Error::conflict("change-not-found", format!("Nothing has changed since revision {revision}."))),
+            None if sides.is_empty() => Err(Error::conflict("change-not-found", format!("Nothing has changed since {base}."))),
             None => {
                 let candidates = list(sides.iter());
-                let message = format!("“{quote}” is in no change since revision {revision}. Quote one of these: {candidates}");
+                let message = format!("“{quote}” is in no change since {base}. Quote one of these: {candidates}");
                 Err(Error::conflict("change-not-found", message))
             }
         }

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, HashMap};
 use db::log::StoredUpdate;
 use model::anchor::AnchorRange;
 use model::ids::ProposalId;
+use model::revision::ComparisonSide;
 use rooms::document::{Damaged, Document};
 use rooms::scan::{Id, scan};
 use rooms::varint::Reader;
@@ -32,8 +33,12 @@ impl Service {
         if changes.len() < 2 {
             return Ok((0..changes.len()).collect());
         }
-        let revision = db::revisions::find_by_number(&self.db, proposal, list.texts.revision).await?;
-        let state = revision.ok_or_else(|| Error::not_found("revision"))?.state;
+        let state = if let ComparisonSide::Version(number) = list.texts.old.side {
+            db::versions::find_state(&self.db, self.proposal_context(proposal).await?.design, number).await?
+        } else {
+            db::revisions::find_by_number(&self.db, proposal, list.texts.revision).await?.map(|revision| revision.state)
+        };
+        let state = state.ok_or_else(|| Error::not_found("revision"))?;
         let log = db::log::list_updates(&self.db, proposal, 0, list.texts.new.live_seq.unwrap_or_default()).await?;
         let new: Vec<Vec<Id>> = anchors.iter().map(|range| ends(range.as_ref())).collect();
         let clients: Vec<u64> = new.iter().flatten().map(|(client, _)| *client).collect();
