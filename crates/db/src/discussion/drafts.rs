@@ -178,6 +178,16 @@ pub async fn count(db: impl PgExecutor<'_>, proposal: ProposalId, account: Accou
     .await
 }
 
+/// Counts those of them that have a comment, which a typed suggestion has not.
+pub async fn count_comments(db: impl PgExecutor<'_>, proposal: ProposalId, account: AccountId) -> sqlx::Result<i64> {
+    let query = sqlx::query_scalar!(
+        r#"select count(body) as "count!" from drafts where proposal = $1 and account = $2 and not withdrawn"#,
+        proposal.0,
+        account.0,
+    );
+    query.fetch_one(db).await
+}
+
 /// Returns the proposal of one of the account's drafts.
 pub async fn find_proposal(db: impl PgExecutor<'_>, draft: ThreadId, account: AccountId) -> sqlx::Result<Option<ProposalId>> {
     let proposal = sqlx::query_scalar!("select proposal from drafts where id = $1 and account = $2", draft.0, account.0);

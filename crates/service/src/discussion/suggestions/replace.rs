@@ -14,7 +14,7 @@ use crate::discussion::threads::drafts::add_draft;
 use crate::discussion::threads::locate::select_again;
 use crate::discussion::threads::post::{ReadyThread, post_threads};
 use crate::discussion::threads::repeats::Repeats;
-use crate::discussion::threads::start::new_row;
+use crate::discussion::threads::start::{check_thread_limit, new_row};
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
@@ -42,6 +42,8 @@ impl Handle<SuggestReplacement> for Service {
             let id = ThreadId(fresh_id());
             let row = new_row(&mut change, &context, id, thread.kind, &thread.located).await?;
             add_draft(&mut change, proposal).await?;
+            let drafts = db::drafts::count(&mut *change.tx, proposal, caller.account).await?;
+            check_thread_limit(&mut change.tx, proposal, drafts + 1).await?;
             db::drafts::upsert_suggestion(&mut change.tx, row, 1, &thread.edits).await?;
             if let Some(body) = &thread.body {
                 db::drafts::update_body(&mut change.tx, id, caller.account, body).await?;

@@ -106,7 +106,7 @@ pub(super) fn no_draft() -> Error {
 /// Checks that the caller has room for another draft, and keeps the change from everyone else.
 pub(crate) async fn add_draft(change: &mut Change, proposal: ProposalId) -> Result<()> {
     let account = change.by.account;
-    if db::drafts::count(&mut *change.tx, proposal, account).await? >= MAX_DRAFTS {
+    if db::drafts::count_comments(&mut *change.tx, proposal, account).await? >= MAX_DRAFTS {
         return Err(Error::conflict("too-many-drafts", "You have reached the limit of 100 unsent comments. Send them first."));
     }
     change.broadcast_only(Hint::Drafts { account, id: proposal });

@@ -15,7 +15,7 @@ use platform::clock::fresh_id;
 use sqlx::PgPool;
 use testkit::world::{TEXT, World, conflict_code};
 
-use super::drafts::dump_other_tables;
+use super::drafts::{dump_other_tables, save_draft};
 
 /// Replaces "twice".
 async fn save(world: &World, who: &Caller, proposal: ProposalId, thread: ThreadId, words: &str) -> Result<Vec<SuggestionSaveResult>> {
@@ -51,6 +51,17 @@ async fn a_reviewers_first_suggestion_is_private_until_their_verdict(db: PgPool)
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
     world.type_suggestion(proposal, "One table", "A log").await;
     assert_eq!(seen_by(&world, &world.ada, proposal).await, ["once"], "a later one begins the next review");
+}
+
+#[testkit::test]
+async fn many_typed_suggestions_leave_room_for_a_comment(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    save(&world, &world.bo, proposal, ThreadId(fresh_id()), "once").await.unwrap();
+    let fill = "insert into drafts (id, proposal, account, kind, edits, created_at)
+        select gen_random_uuid(), proposal, account, kind, edits, created_at from drafts, generate_series(1, 100)";
+    sqlx::query(fill).execute(&world.db).await.unwrap();
+    save_draft(&world, &world.bo, proposal, "", Kind::Nit).await.unwrap();
 }
 
 #[testkit::test]

@@ -17,7 +17,7 @@ use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// Saves a draft comment on `quote`, or on the whole proposal if `quote` is empty.
-async fn save_draft(world: &World, who: &Caller, proposal: ProposalId, quote: &str, kind: Kind) -> Result<ThreadId> {
+pub(super) async fn save_draft(world: &World, who: &Caller, proposal: ProposalId, quote: &str, kind: Kind) -> Result<ThreadId> {
     let reading = world.service.rooms().read(proposal).await.unwrap();
     let from = u32::try_from(reading.text.find(quote).unwrap()).unwrap();
     let to = from + u32::try_from(quote.len()).unwrap();
