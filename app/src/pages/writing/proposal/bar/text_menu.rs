@@ -5,7 +5,6 @@ use model::diff::DiffMode;
 use model::proposal::ProposalPage;
 use model::proposal::view::{PageView, Reading, preceding};
 use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested};
-use model::suggestion::SuggestionState;
 use model::thread::Thread;
 
 use super::changes_switch::use_changes;
@@ -86,7 +85,7 @@ pub fn TextItems() -> impl IntoView {
 
 /// Returns the proposal's texts, newest first.
 fn list_texts(ctx: &ProposalPageContext) -> Vec<ComparisonSide> {
-    let is_open = |thread: &Thread| thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open);
+    let is_open = |thread: &Thread| !thread.draft && thread.is_open_suggestion();
     let suggested = ctx.margin.threads.with(|all| all.iter().any(is_open)).then_some(Suggested);
     ctx.page.with(|page| {
         let revisions = page.revisions.iter().map(|revision| Revision(revision.number));
