@@ -126,6 +126,8 @@ async fn a_follow_up_outlasts_its_suggestion(db: PgPool) {
     }
     world.service.call(&world.ada, RejectSuggestion { thread: threads[0], edition: 1, reason: String::new() }).await.unwrap();
     assert_eq!(world.service.call(&world.ada, AcceptAllSuggestions { proposal }).await.unwrap(), 1);
+    // Otherwise the accepted suggestion would move to a new proposal with its edit.
+    world.send(proposal).await.unwrap();
     let offered = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().points;
     let fates: Vec<_> = offered.iter().map(|point| (point.outcome.thread, point.outcome.fate)).collect();
     assert_eq!(fates, threads.map(|thread| (thread, Fate::FollowUp)));
