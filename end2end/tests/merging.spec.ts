@@ -24,6 +24,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
     await expect(notice).toContainText('The text has changed: revision 2 was sent')
     await expect(dialog).toHaveAccessibleName('Merge revision 1')
     await expect(dialog.getByRole('button', { name: 'Merge', exact: true })).toBeDisabled()
+    const isLeftToBrowser = (link: Element): boolean =>
+      link.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true, cancelable: true }))
+    expect(await notice.getByRole('link').evaluate(isLeftToBrowser), 'Ctrl Enter on a link opens a tab, and submits nothing').toBe(true)
     await ann.page.keyboard.press('ControlOrMeta+Enter')
     await expect(notice).toBeFocused()
     await notice.getByRole('button', { name: 'Continue with revision 2' }).click()

@@ -18,10 +18,15 @@ pub fn submit_on_enter(event: KeyboardEvent) {
     if event.key() != "Enter" || !(event.meta_key() || event.ctrl_key()) {
         return;
     }
+    let target = event_target::<Element>(&event);
+    // On a link, these keys open a new tab.
+    if target.has_attribute("href") {
+        return;
+    }
     event.prevent_default();
     // A second listener must not submit the form again.
     event.stop_propagation();
-    let Ok(Some(form)) = event_target::<Element>(&event).closest("form") else { return };
+    let Ok(Some(form)) = target.closest("form") else { return };
     match form.query_selector("[data-usual]") {
         Ok(Some(button)) => button.unchecked_into::<HtmlElement>().click(),
         // The browser reports empty required fields itself.
