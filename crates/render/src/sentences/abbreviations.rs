@@ -5,11 +5,11 @@ use unicode_segmentation::UnicodeSegmentation;
 use super::EMPHASIS;
 
 /// The common abbreviations that look like words, so that no rule finds them.
-const ABBREVIATIONS: &str = "aka al approx avg ca co corp dept eg eq esp etc excl fig figs ie inc incl max min prof resp viz vol \
-    abb abs allg evtl inkl kap mio sog usw напр см";
+const ABBREVIATIONS: &str = "aka al approx avg ca co corp dept eg eq esp etc ex excl fig figs ie inc incl max min prof ref resp sec \
+    viz vol abb abs allg evtl inkl kap mio sog usw напр см";
 
 /// After a number these are whole words, although they look like abbreviations.
-const UNITS: &str = "ns µs ms s min h d m b k x kb mb gb tb px rps qps tps";
+const UNITS: &str = "ns µs ms s sec min h d m b k x kb mb gb tb px rps qps tps";
 
 /// After these German words, a number with a full stop is an ordinal: "am 3. Oktober".
 const BEFORE_ORDINALS: &str = "am im vom zum zur beim ab der die das dem den des jeden";

@@ -12,6 +12,7 @@ const WHOLE: &[&str] = &[
     "It is NATS vs. Kafka, or 5 vs. Six, cf. Table 2.",
     "Ask Dr. Smith, Mrs. Lee, Prof. Wu or J. R. Doe (*e.g.* Today).",
     "It takes approx. 5 s, as in Fig. 3, Fig. A, No. 7 and Sept. 2020.",
+    "Use a store, ex. Redis, as in Sec. A and Ref. B.",
     "It runs in U.S. East, by a Ph.D. Student.",
     "Keys, locks etc. And logs, or read/write/etc. Calls.",
     "Ein Cache, z. B. Redis bzw. Kafka, d. h. Speicher, z.B. RAM, ggf. Platten, am 3. Oktober.",
@@ -30,7 +31,7 @@ const WHOLE: &[&str] = &[
 
 const CUT: &[&str] = &[
     "It is fast.¦ It is safe!¦ Is it?¦ Really?!¦ Yes.",
-    "Use a cache, e.g. Redis, for 30 s.¦ Then wait 5 ms.¦ Or 2 min.¦ It is 1.¦ It ends.",
+    "Use a cache, e.g. Redis, for 30 s.¦ Then wait 5 ms.¦ Or 9 sec.¦ Or 2 min.¦ It is 1.¦ It ends.",
     "We ship v1.2.¦ Next is Node.js.¦ It uses TLS.¦ It is O(n).¦ It needs I/O.¦ No.¦ Never.",
     "It is cheaper.¦ 3 nodes suffice.",
     "Call `a`.¦ `b` is next.¦ **Why?**¦ *Load.*¦ [The plan](/a) says so.",
