@@ -148,7 +148,7 @@ fn drafting() -> Vec<Tool> {
             "accept": { "type": "integer", "description": "To accept the suggestion, give the edition number that `points` shows" },
             "changes": {
                 "type": "array", "items": string,
-                "description": "With `done`: a quote from each changed sentence elsewhere that answers the point",
+                "description": "With `done`: changed words outside the point's quote, one entry per sentence",
             },
         }),
         &["thread"],
