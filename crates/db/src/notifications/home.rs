@@ -9,7 +9,7 @@ mod sidebar;
 mod turns;
 
 pub use actions::{dismiss_turns, mark_nudged, restore_turns};
-pub use choose::{Scope, list_decided, list_needing, list_open, list_open_in_teams};
+pub use choose::{OpenProposal, Scope, list_decided, list_needing, list_open, list_open_in_teams};
 pub use connections::list_broken_connections;
 pub use owner::find_absent_owner;
 pub use rows::{ProposalRow, load_rows};

@@ -47,7 +47,8 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Re
                 from designs
                 where designs.id = proposals.design
             ) end as "stamp?"
-        from unnest($1::uuid[]) with ordinality as asked (id, place)
+        -- the subquery hides the number of ids from the planner, which would otherwise plan every call anew
+        from unnest((select $1::uuid[])) with ordinality as asked (id, place)
         join proposals on proposals.id = asked.id
         left join lateral (
             select revisions.number, revisions.content_hash, revisions.sections

@@ -44,7 +44,7 @@ impl Handle<GetHome> for Service {
         let ids: Vec<Uuid> = teams.iter().map(|team| team.team.0).collect();
         let scope = needs::scope(caller, &ids, limit);
         let ((own, more_own), decided) =
-            tokio::try_join!(self.choose_own(scope), db::home::list_decided(&self.db, scope, DECIDED_ROWS, now - ENDED_FOR))?;
+            tokio::try_join!(self.choose_own(scope, |_| true), db::home::list_decided(&self.db, scope, DECIDED_ROWS, now - ENDED_FOR))?;
         let (others, more_others) =
             if all_teams { db::home::list_open_in_teams(&self.db, scope, now - STUCK_AFTER, now).await? } else { Default::default() };
         let more = limit < MAX_ROWS && (more_own || more_others);

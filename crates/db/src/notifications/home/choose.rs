@@ -46,6 +46,13 @@ pub async fn list_needing(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Re
     Ok(ids.fetch_all(db).await?.into_iter().map(ProposalId).collect())
 }
 
+/// An open proposal that the account takes part in.
+pub struct OpenProposal {
+    pub id: ProposalId,
+    /// False if it surely does not belong under Needs you, so that the sidebar need not load its next step and its gate.
+    pub may_need: bool,
+}
+
 /// Lists the open proposals that the account takes part in, where it is not its turn. Returns whether any was left out.
 ///
 /// Besides the most recently changed ones, it takes those that are approved, and those that are overdue or unchanged since `quiet_since`,
@@ -56,7 +63,7 @@ pub async fn list_open(
     scope: Scope<'_>,
     quiet_since: OffsetDateTime,
     now: OffsetDateTime,
-) -> sqlx::Result<(Vec<ProposalId>, bool)> {
+) -> sqlx::Result<(Vec<OpenProposal>, bool)> {
     let rows = sqlx::query!(
         r#"
         with writers as materialized (
@@ -74,8 +81,8 @@ pub async fn list_open(
                 union all
                 -- for an admin, the reviews that have no author and no owner left
                 select proposals.id from proposals
-                join designs on designs.id = proposals.design
-                where proposals.state = 'in_review' and designs.team in (select team from members where account = $1 and role = 'admin')
+                cross join lateral (select team, owner from designs where id = proposals.design offset 0) as designs
+                where exists (table writers) and proposals.state = 'in_review' and designs.team in (select team from writers)
                     -- `in` hashes the writers once, whereas a join would pair each review with each member
                     and ((designs.team, proposals.created_by) in (table writers)) is not true
                     and ((designs.team, proposals.successor) in (table writers)) is not true
@@ -91,30 +98,62 @@ pub async fn list_open(
         open as materialized (
             select proposals.id, proposals.state, proposals.due, designs.changed_at
             from wanted
-            -- `offset 0` makes it look each up, instead of reading all proposals
+            -- `offset 0` makes it look each up, instead of reading all proposals and designs
             join lateral (
                 select id, number, design, state, due from proposals where id = wanted.id and state in ('draft', 'in_review') offset 0
             ) as proposals on true
-            join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
-                and designs.state not in ('superseded', 'withdrawn')
+            cross join lateral (
+                select changed_at, imported_at from designs
+                where id = proposals.design and team = any($2) and archived_at is null and readable(designs, $1)
+                    and state not in ('superseded', 'withdrawn')
+                offset 0
+            ) as designs
             -- an imported draft waits for nobody until somebody writes in it
             where designs.imported_at is null or proposals.number > 1 or proposals.state <> 'draft' or head(proposals.id) > 1
         )
-        select id as "id!", (select count(*) from open) as "total!" from (
-            (select id from open order by changed_at desc, id limit $3)
+        select chosen.id as "id!", (select count(*) from open) as "total!",
+            (
+                select proposals.state = 'draft'
+                    or exists (select from drafts where proposal = proposals.id and account = $1 and not withdrawn)
+                    or exists (select from threads where proposal = proposals.id and assignee = $1 and due is not null and resolved_at is null)
+                    -- without its opener, it may have no author
+                    or not exists (
+                        select from members join accounts on accounts.id = members.account and accounts.suspended_at is null
+                        where team = designs.team and account = proposals.created_by and role in ('editor', 'admin') and readable(designs, account)
+                    )
+                    -- its authors may merge it, although a late review keeps it from Ready
+                    or (
+                        exists (select from inbox where proposal = proposals.id and reason = 'review_requested' and done_at is null)
+                        or exists (select from inbox where proposal = proposals.id and reason = 'review_requested' and put_away)
+                    )
+                    and (
+                        $1 in (proposals.created_by, proposals.successor)
+                        or exists (select from contributions where document = proposals.id and account = $1)
+                    )
+                    and (
+                        proposals.due <= ($5::timestamptz at time zone 'UTC')::date
+                        or not exists (select from revisions where proposal = proposals.id and created_at > $4)
+                    )
+                from proposals
+                join designs on designs.id = proposals.design
+                where proposals.id = chosen.id
+            ) is true as "may_need!"
+        from (
+            -- the subquery hides the limit from the planner, which would otherwise plan every call anew
+            (select id from open order by changed_at desc, id limit (select $3::bigint))
             union
             (
                 select id from open
                 where state = 'in_review' and (changed_at < $4 or due <= ($5::timestamptz at time zone 'UTC')::date)
                 order by changed_at desc, id
-                limit $3
+                limit (select $3::bigint)
             )
             union
             (
                 select id from open
                 where state = 'in_review' and exists (select from reviews where reviews.proposal = open.id and reviews.verdict = 'approve')
                 order by changed_at desc, id
-                limit $3
+                limit (select $3::bigint)
             )
         ) as chosen
         "#,
@@ -127,7 +166,7 @@ pub async fn list_open(
     .fetch_all(db)
     .await?;
     let more = rows.first().is_some_and(|row| usize::try_from(row.total).is_ok_and(|total| total > rows.len()));
-    Ok((rows.into_iter().map(|row| ProposalId(row.id)).collect(), more))
+    Ok((rows.into_iter().map(|row| OpenProposal { id: ProposalId(row.id), may_need: row.may_need }).collect(), more))
 }
 
 /// Does the same for all open proposals of the teams.

@@ -70,7 +70,8 @@ pub async fn load_turns(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewe
             where own.account = $2
             order by own.proposal, own.due, own.id
         ) as follow_up on follow_up.proposal = proposals.id
-        where proposals.id = any($1)
+        -- the subquery hides the number of ids from the planner, which would otherwise plan every call anew
+        where proposals.id = any((select $1::uuid[])::uuid[])
         "#,
         &ids,
         viewer.0,

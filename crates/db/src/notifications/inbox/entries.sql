@@ -4,7 +4,8 @@ select inbox.id, inbox.proposal as proposal_id, inbox.reason as "reason!", inbox
     proposals.number as proposal, designs.number as design, designs.restricted, teams.slug, teams.name as team,
     case when proposals.base > 0 and inbox.detail ->> 'within' is distinct from 'state' and question.is_asked is null
         then proposals.title else designs.title end as "title!"
-from unnest($1::uuid[], $2::timestamptz[]) with ordinality as asked (id, at, place)
+-- the subqueries hide the number of entries from the planner, which would otherwise plan every call anew
+from unnest((select $1::uuid[]), (select $2::timestamptz[])) with ordinality as asked (id, at, place)
 join inbox on inbox.id = asked.id
 join teams on teams.id = inbox.team
 join proposals on proposals.id = inbox.proposal

@@ -4,7 +4,7 @@
 
 use std::collections::HashMap;
 
-use db::home::{Scope, TurnRow};
+use db::home::{OpenProposal, Scope, TurnRow};
 use db::inbox::{InboxPosition, InboxRow};
 use model::account::{Caller, Membership};
 use model::home::FIRST_ROWS;
@@ -31,6 +31,8 @@ pub(super) struct Involvement {
 
 impl Involvement {
     /// Returns whether it belongs under Needs you. A step that they have marked as done counts only if nothing else would bring it up.
+    ///
+    /// [`OpenProposal::may_need`] must be true wherever this can be without a turn.
     pub fn needs_viewer(&self) -> bool {
         let asks = |turn: &InboxRow| {
             turn.detail.question == Some(QuestionTurn::Asked)
@@ -65,20 +67,20 @@ impl Service {
     /// Returns the proposals under Needs you when the caller opens Home, ordered by id.
     pub(crate) async fn list_needs(&self, caller: &Caller, teams: &[Membership]) -> Result<Vec<ProposalId>> {
         let teams: Vec<Uuid> = teams.iter().filter(|team| is_on_home(caller, team)).map(|team| team.team.0).collect();
-        let (own, _) = self.choose_own(scope(caller, &teams, FIRST_ROWS)).await?;
+        let (own, _) = self.choose_own(scope(caller, &teams, FIRST_ROWS), |open| open.may_need).await?;
         let involvements = self.load_involvements(caller, &own).await?;
         let mut needs: Vec<ProposalId> = involvements.into_iter().filter(|(_, one)| one.needs_viewer()).map(|(id, _)| id).collect();
         needs.sort_unstable();
         Ok(needs)
     }
 
-    /// Chooses the proposals that somebody has a turn in, or takes part in. Also returns whether any may have been left out.
-    pub(super) async fn choose_own(&self, scope: Scope<'_>) -> sqlx::Result<(Vec<ProposalId>, bool)> {
+    /// Chooses the proposals that somebody has a turn in, and the wanted ones that they take part in. Also says whether there may be more.
+    pub(super) async fn choose_own(&self, scope: Scope<'_>, is_wanted: fn(&OpenProposal) -> bool) -> sqlx::Result<(Vec<ProposalId>, bool)> {
         let now = self.clock.now();
         let (needing, (open, more_open)) =
             tokio::try_join!(db::home::list_needing(&self.db, scope), db::home::list_open(&self.db, scope, now - STUCK_AFTER, now))?;
         let more = more_open || i64::try_from(needing.len()).is_ok_and(|count| count >= scope.limit);
-        let mut own = [needing, open].concat();
+        let mut own: Vec<ProposalId> = open.into_iter().filter(is_wanted).map(|open| open.id).chain(needing).collect();
         own.sort_unstable();
         own.dedup();
         Ok((own, more))

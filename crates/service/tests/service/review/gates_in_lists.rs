@@ -98,3 +98,19 @@ async fn home_agrees_with_each_gate_and_sends_no_more_statements_for_more_propos
     }
     assert!(counts[0] == counts[1] && (1..=20).contains(&counts[0]), "{counts:?}");
 }
+
+#[testkit::test(own_process)]
+async fn the_sidebar_loads_nothing_of_a_proposal_that_cannot_need_the_viewer(db: PgPool) {
+    let _second = tracing::Dispatch::new(tracing_subscriber::registry());
+    let world = World::new(db).await;
+    approved_but_for(&world, None).await;
+    let mut counts = Vec::new();
+    // Vi takes no part in it, and Bo has approved it. The first round opens the connections.
+    for who in [&world.vi, &world.bo, &world.vi, &world.bo] {
+        let count = Arc::new(AtomicUsize::new(0));
+        let me = world.service.get_me(who).with_subscriber(tracing_subscriber::registry().with(Statements(count.clone()))).await.unwrap();
+        assert_eq!(me.waiting, 0);
+        counts.push(count.load(Ordering::Relaxed));
+    }
+    assert!(counts[2] > 0 && counts[2] == counts[3], "{counts:?}");
+}

@@ -77,6 +77,10 @@ impl Scene {
         assert_eq!(awaited, page.status() == Status::Ready && !page.awaited.is_empty(), "{row:?}");
         assert!(!awaited || (row.section != Section::Ready && row.action != Some(RowAction::Merge)), "{row:?}");
         assert!(row.section != Section::NeedsYou || page.own_step().is_some(), "Needs you holds only steps: {row:?}");
+        let is_counted = self.world.service.get_me(who).await.unwrap().needs.contains(&self.proposal);
+        // Only "All my teams" shows a draft whose authors have left.
+        let is_foreign_draft = row.status == Status::Draft && !page.is_author(who.account);
+        assert!(is_foreign_draft || is_counted == (row.section == Section::NeedsYou), "{}'s sidebar: {row:?}", who.name);
         assert!(page.own_step() != Some(Step::Merge) || (row.section, row.action) == (Section::Ready, Some(RowAction::Merge)), "{row:?}");
         email.is_some()
     }
