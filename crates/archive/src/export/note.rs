@@ -15,8 +15,8 @@ pub fn with_note(file: String, is_original: bool, standing: &Standing, follow_up
     if is_original && ended.is_none() && standing.moved_to.is_none() {
         return file;
     }
-    let reason = render::strip_markup(whole.strip_prefix(&ending).unwrap_or_default());
-    let mut lines = vec![format!("**{}** {}", escape(&ending), escape(&reason))];
+    let reason = whole.strip_prefix(&ending).unwrap_or_default();
+    let mut lines = vec![format!("**{}** {}", escape(&ending), escape(reason))];
     let paused: Vec<String> = follow_ups.iter().filter(|follow_up| follow_up.paused).map(describe).collect();
     if !paused.is_empty() {
         lines.extend([String::new(), "Its follow-ups are paused:".into(), String::new()].into_iter().chain(paused));

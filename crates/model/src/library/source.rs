@@ -1,5 +1,7 @@
 //! Importing and exporting text files. Texts are stored with LF; export restores the file's line endings and byte order mark.
 
+use std::borrow::Cow;
+
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -72,12 +74,21 @@ fn megabytes(bytes: usize) -> String {
 
 /// Validates a file and normalises it for storage.
 pub fn parse(bytes: &[u8]) -> Result<ImportedFile, ImportError> {
+    parse_with(bytes, note::remove)
+}
+
+/// Does the same for a part of a text, such as a quote. A [`note`] in it stays, because somebody may have pasted one into the text.
+pub fn parse_passage(words: &str) -> Result<String, ImportError> {
+    parse_with(words.as_bytes(), |words| Cow::Borrowed(words)).map(|file| file.text)
+}
+
+fn parse_with(bytes: &[u8], choose_text: fn(&str) -> Cow<'_, str>) -> Result<ImportedFile, ImportError> {
     if bytes.len() > MAX_BYTES {
         return Err(ImportError::TooLarge(bytes.len()));
     }
     let all = decode_utf8(bytes)?;
     let body = all.strip_prefix('\u{feff}').unwrap_or(all);
-    let (text, endings) = to_lf(&note::remove(body));
+    let (text, endings) = to_lf(&choose_text(body));
     if let Some(offset) = text.find('\0') {
         return Err(nul_at(&text[..offset]));
     }

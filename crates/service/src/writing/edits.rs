@@ -30,12 +30,21 @@ pub fn entity_tag(text: &[u8]) -> String {
     format!("\"{}\"", HEXLOWER.encode(&Sha256::digest(text)))
 }
 
-/// Gives words of a request the line endings of stored texts, and drops a byte order mark.
+/// Gives a whole text in a request the line endings of stored texts, and drops a byte order mark and an export's note.
 pub(crate) fn clean(field: &str, bytes: &[u8]) -> Result<String> {
-    source::parse(bytes).map(|file| file.text).map_err(|refusal| match refusal {
+    source::parse(bytes).map(|file| file.text).map_err(|refusal| refuse(field, &refusal))
+}
+
+/// Does the same for a part of a text, which keeps all its words.
+pub(crate) fn clean_passage(field: &str, words: &str) -> Result<String> {
+    source::parse_passage(words).map_err(|refusal| refuse(field, &refusal))
+}
+
+fn refuse(field: &str, refusal: &ImportError) -> Error {
+    match refusal {
         ImportError::TooLarge(_) => Error::too_large(refusal.to_string()),
         _ => Error::invalid(field, refusal.to_string()),
-    })
+    }
 }
 
 #[async_trait]
@@ -43,7 +52,7 @@ impl Handle<EditText> for Service {
     async fn handle(&self, caller: &Caller, EditText { proposal, edits }: EditText) -> Result<()> {
         let grant = self.authorize_edit(caller, proposal).await?;
         let cleaned = edits.iter().enumerate().map(|(index, edit)| {
-            Ok((clean(&format!("edits[{index}].old"), edit.old.as_bytes())?, clean(&format!("edits[{index}].new"), edit.new.as_bytes())?))
+            Ok((clean_passage(&format!("edits[{index}].old"), &edit.old)?, clean_passage(&format!("edits[{index}].new"), &edit.new)?))
         });
         let edits: Vec<(String, String)> = cleaned.collect::<Result<_>>()?;
         let request = format!("edits {} ", HEXLOWER.encode(&Sha256::digest(serde_json::to_vec(&(caller.account, &edits))?)));

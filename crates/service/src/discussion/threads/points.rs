@@ -11,7 +11,7 @@ use model::thread::{Kind, ThreadTarget};
 use super::post::{ReadyThread, post_threads};
 use super::repeats::Repeats;
 use crate::people::account_limits::Cost;
-use crate::writing::edits::clean;
+use crate::writing::edits::clean_passage;
 use crate::{Error, Handle, Result, Service};
 
 /// Each holds a copy of the text until all are posted, and nobody would answer more.
@@ -38,9 +38,9 @@ impl Handle<PostPoints> for Service {
 
 impl Service {
     async fn prepare_point(&self, team: TeamId, proposal: ProposalId, point: &NewPoint) -> Result<ReadyThread> {
-        let quote = clean("quote", point.quote.as_bytes())?;
+        let quote = clean_passage("quote", &point.quote)?;
         if let Some(new) = &point.replacement {
-            let (place, original, replacement) = self.find_edit(proposal, &quote, &clean("replacement", new.as_bytes())?, "quote").await?;
+            let (place, original, replacement) = self.find_edit(proposal, &quote, &clean_passage("replacement", new)?, "quote").await?;
             return self.prepare_suggestion((team, proposal), &place, (&original, replacement), &point.body).await;
         }
         let place = if quote.is_empty() { ThreadTarget::Whole } else { self.find_quote(proposal, &quote, "quote").await? };

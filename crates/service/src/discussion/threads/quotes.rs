@@ -12,7 +12,7 @@ use model::thread::{Anchor, Kind, LocatedThread, NewThread, Thread, ThreadTarget
 
 use super::context::TextContext;
 use crate::blocking::run_cpu;
-use crate::writing::edits::clean;
+use crate::writing::edits::clean_passage;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -43,7 +43,7 @@ impl Handle<ListPublishedThreads> for Service {
 impl Handle<CommentOnQuote> for Service {
     async fn handle(&self, caller: &Caller, CommentOnQuote { proposal, quote, body, kind }: CommentOnQuote) -> Result<ThreadId> {
         self.authorize_proposal(caller, proposal, Permission::Discuss).await?;
-        let quote = clean("quote", quote.as_bytes())?;
+        let quote = clean_passage("quote", &quote)?;
         let place = if quote.is_empty() { ThreadTarget::Whole } else { self.find_quote(proposal, &quote, "quote").await? };
         let thread = NewThread { proposal, place, quote, kind: kind.unwrap_or(Kind::Question), body, draft: false };
         self.handle(caller, StartThread { id: None, thread }).await
@@ -54,7 +54,7 @@ impl Handle<CommentOnQuote> for Service {
 impl Handle<SuggestForQuote> for Service {
     async fn handle(&self, caller: &Caller, SuggestForQuote { proposal, old, new, body }: SuggestForQuote) -> Result<ThreadId> {
         self.authorize_proposal(caller, proposal, Permission::Discuss).await?;
-        let (old, new) = (clean("old", old.as_bytes())?, clean("new", new.as_bytes())?);
+        let (old, new) = (clean_passage("old", &old)?, clean_passage("new", &new)?);
         let (place, original, replacement) = self.find_edit(proposal, &old, &new, "old").await?;
         let thread = NewThread { proposal, place, quote: original.clone(), kind: Kind::Suggestion, body, draft: false };
         self.handle(caller, SuggestReplacement { thread, original, replacement }).await.map_err(|error| match error.0 {

@@ -36,10 +36,10 @@ async fn a_withdrawn_design_and_its_follow_up_say_so_until_it_is_reinstated(db: 
     assign.bind(world.cy.account.0).execute(&world.db).await.unwrap();
     let follow_up = async || standing(&world, &world.vi).await.follow_ups.iter().map(|one| (one.overdue, one.paused)).collect::<Vec<_>>();
 
-    set_state(&world, 1, DesignState::Withdrawn, None, "Off by 5 %% -->\n\nToo [late].").await;
+    set_state(&world, 1, DesignState::Withdrawn, None, "Off by 6*6*2 %% -->\n\nToo [late].").await;
     let (file, notice) = (exported(&world, None).await, standing(&world, &world.vi).await.standing.notice().unwrap());
     let quoted: Vec<&str> = file.lines().filter_map(|line| line.strip_prefix("> ")).collect();
-    let reason = format!(r"**{notice}** Off by 5 \%\% --\> Too \[late\].");
+    let reason = format!(r"**{notice}** Off by 6\*6\*2 \%\% --\> Too \[late\].");
     assert_eq!(quoted, [&reason, "Its follow-ups are paused:", "- Measure it. (Cy, planned for 31 January 2020)"]);
     assert_eq!((follow_up().await, imported_state(&file)), (vec![(false, true)], ImportState::Withdrawn));
     let import = DesignImport { title: String::new(), markdown: file.into(), restricted: false };
