@@ -195,5 +195,7 @@ test('a design says where it stands, from its merge to its end', async ({ team }
     await expect(fay.page.getByRole('main')).toContainText(/Withdrawn on .*Nobody reads webhooks\./)
     await fay.page.getByRole('link', { name: 'Back to the text' }).click()
     await expect(text).toContainText('billing is told')
+    await decision(fay.page).getByRole('link', { name: 'Measure the failures' }).click()
+    await expect(fay.page.getByRole('main')).toContainText('Follow-up for Ada Admin, paused, planned for 1 March 2099')
   })
 })

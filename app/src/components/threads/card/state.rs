@@ -71,6 +71,7 @@ impl<'a> CardSource<'a> {
     pub fn read(margin: &'a MarginState) -> Self {
         margin.places.track();
         margin.diffs.track();
+        margin.user.has_ended.track();
         Self {
             margin,
             user: CardUser {
@@ -159,7 +160,8 @@ impl<'a> CardSource<'a> {
                 ("thread-status", format!("This passage is unchanged, and {} named no other change.", done.by.name))
             }
             Thread { assignee: Some(to), due: Some(due), .. } => {
-                ("thread-status", format!("Follow-up for {}, due {}", to.name, say_stored_date(due)))
+                let when = if self.margin.user.has_ended.get_untracked() { "paused, planned for" } else { "due" };
+                ("thread-status", format!("Follow-up for {}, {when} {}", to.name, say_stored_date(due)))
             }
             Thread { assignee: Some(to), answered: None, .. } => ("thread-status", format!("Follow-up for {}", to.name)),
             _ => return None,

@@ -71,6 +71,8 @@ pub struct Permissions {
     pub is_reviewer: Signal<bool>,
     /// Whether the user's verdict is awaited.
     pub is_awaited: Signal<bool>,
+    /// Whether the design has ended, so that nobody is asked for their follow-up.
+    pub has_ended: Signal<bool>,
 }
 
 impl Permissions {
