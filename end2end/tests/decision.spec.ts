@@ -3,6 +3,8 @@ import type { Locator, Page } from '@playwright/test'
 import { mergeDialog, SUMMARY } from '../fixtures/pages/merge.ts'
 import { button } from '../fixtures/pages/points.ts'
 import type { Proposal, RestClient } from '../fixtures/clients/program.ts'
+import { callAs } from '../fixtures/clients/rpc.ts'
+import { takeAccess } from '../fixtures/network/disruptions.ts'
 import { act, hydrated, openDetails } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open } from '../fixtures/setups/review.ts'
@@ -54,6 +56,7 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     const tick = fay.page.getByRole('checkbox', { name: 'Load test at the peak' })
     await tick.click()
     await expect(tick).toBeChecked()
+    await expect(page.getByRole('checkbox', { name: 'Load test at the peak' })).toBeChecked()
     await expect(fay.page.getByRole('button', { name: /^Retire/ })).toHaveCount(0)
   })
 
@@ -80,6 +83,8 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await audit(page)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(button(decision(page), '1 retired')).toBeFocused()
+    await expect(button(decision(fay.page), '1 retired')).toBeVisible()
+    await expect(button(decision(fay.page), '1 retired')).not.toBeFocused()
     await decision(page).getByRole('link', { name: 'First decision' }).click()
     await expect(page.getByRole('region', { name: 'Risks' }).getByRole('listitem')).toHaveText([
       /Should entries have a size limit\?\s*Retired later by Ann.*They have one now\./,
@@ -91,8 +96,16 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await expect(page.getByRole('region', { name: 'Settled' }).getByRole('listitem')).toContainText(['old table', 'could be shorter'])
   })
 
+  const vera = await team.signInAs('Vera', 'viewer')
   await test.step('somebody new asks one half-remembered question', async () => {
-    await askAsNewcomer((await team.signInAs('Vera', 'viewer')).page)
+    await askAsNewcomer(vera.page)
+  })
+
+  await test.step('her page stays as it was when she loses the design', async () => {
+    const refused = vera.page.waitForResponse((response) => response.url().includes('/rpc/') && response.status() === 404)
+    await takeAccess(vera.context, () => callAs(team, ann.email, 'sharing/restrict', { team: team.slug, number: 1 }))
+    await refused
+    await expect(decision(vera.page)).toContainText(SUMMARY)
   })
 })
 

@@ -184,7 +184,7 @@ fn text_page(ctx: &DesignContext, text: RenderedText) -> AnyView {
     });
     let decision = facts.part(Facts::has_card_of, move |Facts { design, decisions, .. }| {
         let (steps, moved) = (steps.offered(design), design.life.moved_from.is_some());
-        view! { <DecisionCard team=team.get_value() number decisions=decisions.clone() steps proposing changed moved/> }.into_any()
+        view! { <DecisionCard team=team.get_value() number decisions=decisions.clone() facts steps proposing changed moved/> }.into_any()
     });
     let first = facts.get_untracked();
     let proposal = first.open_proposals().first().or(first.proposals.items.first()).map(|proposal| proposal.id);

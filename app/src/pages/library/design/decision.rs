@@ -23,6 +23,7 @@ use self::progress::{built_line, recheck_question};
 use self::retire_dialog::RetireDialog;
 use self::risks::{Risks, risk_list};
 use self::summary::{SummaryDialog, current_summary, newest_amendment};
+use super::facts::LiveFacts;
 use super::propose_dialog::Proposing;
 use super::steps::Steps;
 use crate::components::{CorrectionDialog, Icon, Timestamp};
@@ -40,6 +41,9 @@ pub(super) fn DecisionCard(
     decisions: Decisions,
     /// Whether the design came from another team.
     moved: bool,
+    /// With them, the card shows what others tick off or retire.
+    #[prop(optional)]
+    facts: Option<LiveFacts>,
     #[prop(optional)] steps: Steps,
     #[prop(optional)] proposing: Option<Proposing>,
     /// Called when a summary or a follow-up was changed.
@@ -63,8 +67,11 @@ pub(super) fn DecisionCard(
     let Decisions { risks, follow_ups, can_tick, can_retire, .. } = decisions;
     let (has_risks, has_follow_ups) = (!risks.is_empty(), !follow_ups.is_empty());
     let risks = Risks::new(&team, number, risks, can_retire);
+    if let Some(facts) = facts {
+        risks.follow(facts);
+    }
     let lists = (has_risks || has_follow_ups).then(|| {
-        let follow_ups = has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick, can_retire.then_some(changed)));
+        let follow_ups = has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick, can_retire.then_some(changed), facts));
         view! { <div class="decision-lists">{has_risks.then(|| risk_list(risks))} {follow_ups}</div> }
     });
     let dialog = (has_risks && can_retire).then(|| view! { <RetireDialog risks/> });

@@ -79,7 +79,12 @@ impl LiveFacts {
         };
         let (facts, is_due) = (Self(Refetchable::new(Arc::new(first), fetch)), StoredValue::new(false));
         on_hint(move |hint| {
-            let may_differ = matches!(hint, PageHint::Designs { .. } | PageHint::Access | PageHint::All);
+            let may_differ = match hint {
+                // A user who has lost the design keeps the page as it was, and asks again only when their access changes.
+                PageHint::Designs { .. } => !untrack(|| facts.0.error()).is_some_and(|error| matches!(error.status(), 401 | 403 | 404)),
+                PageHint::Access | PageHint::All => true,
+                _ => false,
+            };
             if may_differ && is_due.try_update_value(|is_due| std::mem::replace(is_due, true)) == Some(false) {
                 facts.refetch_soon(is_due);
             }

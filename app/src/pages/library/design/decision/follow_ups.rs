@@ -9,6 +9,7 @@ use model::sentence::say_stored_date;
 use super::follow_up_dialog::FollowUpDialog;
 use super::{heading, thread_link};
 use crate::components::{Call, CallError, CallForm, Icon};
+use crate::pages::library::design::facts::LiveFacts;
 
 /// `changed` is set if the user may give a follow-up another person or date.
 pub(super) fn follow_up_list(
@@ -17,12 +18,13 @@ pub(super) fn follow_up_list(
     mut follow_ups: Vec<FollowUp>,
     can_tick: bool,
     changed: Option<Callback<()>>,
+    facts: Option<LiveFacts>,
 ) -> AnyView {
     follow_ups.sort_by_key(|follow_up| follow_up.done);
     let (unfolded, folded) = (RwSignal::new(false), follow_ups.iter().filter(|follow_up| follow_up.done).count());
     let items: Vec<AnyView> = follow_ups
         .into_iter()
-        .map(|one| item(thread_link(team, number, one.proposal, one.thread), one, (can_tick, changed), unfolded))
+        .map(|one| item(thread_link(team, number, one.proposal, one.thread), one, (can_tick, changed), unfolded, facts))
         .collect();
     let heading = heading("Follow-ups", "done", Signal::stored(folded), unfolded);
     view! { <div>{heading}<ul class="plain" aria-label="Follow-ups">{items}</ul></div> }.into_any()
@@ -39,15 +41,45 @@ fn editor(follow_up: FollowUp, changed: Callback<()>) -> (AnyView, AnyView) {
     (button.into_any(), dialog.into_any())
 }
 
+/// Returns a follow-up as it is now, whoever has ticked it off or reopened it.
+fn newest(first: FollowUp, facts: Option<LiveFacts>) -> Memo<FollowUp> {
+    Memo::new(move |_| {
+        let found = facts.and_then(|facts| facts.get().decisions.follow_ups.iter().find(|one| one.thread == first.thread).cloned());
+        found.unwrap_or_else(|| first.clone())
+    })
+}
+
+fn say_when(FollowUp { due, overdue, paused, .. }: &FollowUp) -> String {
+    match (paused, overdue) {
+        (true, _) => format!("paused, planned for {}", say_stored_date(due)),
+        (_, true) => format!("by {} · overdue", say_stored_date(due)),
+        _ => format!("by {}", say_stored_date(due)),
+    }
+}
+
 /// Ticking it off resolves its thread.
-fn item(link: String, follow_up: FollowUp, (can_tick, changed): (bool, Option<Callback<()>>), unfolded: RwSignal<bool>) -> AnyView {
+fn item(
+    link: String,
+    follow_up: FollowUp,
+    (can_tick, changed): (bool, Option<Callback<()>>),
+    unfolded: RwSignal<bool>,
+    facts: Option<LiveFacts>,
+) -> AnyView {
     let editing = changed.filter(|_| !follow_up.done).map(|changed| editor(follow_up.clone(), changed));
     let (button, dialog) = editing.unzip();
-    let FollowUp { thread, words, person, due, overdue, paused, done: was_done, .. } = follow_up;
+    let now = newest(follow_up.clone(), facts);
+    let FollowUp { thread, words, person, done: was_done, .. } = follow_up;
     let (tick, done) = (Call::<ResolveThread>::new(), RwSignal::new(was_done));
     Effect::new(move |_| {
         if matches!(tick.value().get(), Some(Ok(()))) {
             done.update(|done| *done = !*done);
+        }
+    });
+    Effect::new(move || {
+        let is_done = now.with(|now| now.done);
+        // The answer to the user's own tick is about to turn it over.
+        if !tick.pending().get_untracked() {
+            done.set(is_done);
         }
     });
     let icon = Signal::derive(move || if done.get() { "check" } else { "circle" });
@@ -67,17 +99,14 @@ fn item(link: String, follow_up: FollowUp, (can_tick, changed): (bool, Option<Ca
         view! { <span class="decision-mark"><Icon name=icon/></span> }.into_any()
     };
     let who = person.map_or_else(|| "Nobody".to_owned(), |person| person.name);
-    let when = match (paused, overdue) {
-        (true, _) => format!("paused, planned for {}", say_stored_date(&due)),
-        (_, true) => format!("by {} · overdue", say_stored_date(&due)),
-        _ => format!("by {}", say_stored_date(&due)),
-    };
+    let status = move || format!("{who} · {}", if done.get() { "done".to_owned() } else { now.with(say_when) });
+    let is_overdue = move || now.with(|now| now.overdue);
     view! {
-        <li class:done=move || done.get() class:overdue=overdue hidden=move || was_done && done.get() && !unfolded.get()>
+        <li class:done=move || done.get() class:overdue=is_overdue hidden=move || was_done && done.get() && !unfolded.get()>
             {mark}
             <div>
                 <a href=link>{spell_out(&words)}</a>
-                <p class="muted">{move || format!("{who} · {}", if done.get() { "done" } else { when.as_str() })} <span hidden=move || done.get()>{button}</span></p>
+                <p class="muted">{status} <span hidden=move || done.get()>{button}</span></p>
                 <CallError of=tick.value()/>
             </div>
             {dialog}

@@ -14,13 +14,14 @@ use crate::components::{Call, CallError, Dialog, SubmitButton, focus_first, subm
 #[component]
 pub(super) fn RetireDialog(risks: Risks) -> impl IntoView {
     let open = risks.is_retiring;
-    Effect::new(move |before: Option<usize>| {
-        let now = risks.count_retired();
+    Effect::new(move |was_retired: Option<bool>| {
+        let chosen = risks.chosen.get().map(|risk| risk.id);
+        let is_retired = risks.all.with(|all| all.iter().any(|risk| Some(risk.id) == chosen && risk.retired.is_some()));
         // The button that opened the dialog has gone with its risk.
-        if before.is_some_and(|before| before < now) && !open.get_untracked() {
+        if was_retired == Some(false) && is_retired && !open.get_untracked() {
             focus_first("#decision-retired");
         }
-        now
+        is_retired
     });
     // Each risk gets a form of its own, so that no reason or error is left over from another.
     let chosen = Memo::new(move |_| risks.chosen.get());

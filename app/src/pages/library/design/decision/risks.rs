@@ -8,6 +8,7 @@ use model::invisible::spell_out;
 use super::{heading, thread_link};
 use crate::backend;
 use crate::components::{Icon, Refetchable, Timestamp};
+use crate::pages::library::design::facts::LiveFacts;
 
 /// What the list shares with its dialog.
 #[derive(Clone, Copy)]
@@ -32,7 +33,18 @@ impl Risks {
         Self { team, number, all, chosen: RwSignal::new(None), is_retiring: RwSignal::new(false), can_retire }
     }
 
-    pub(super) fn count_retired(self) -> usize {
+    /// Shows what others retire.
+    pub(super) fn follow(self, facts: LiveFacts) {
+        let newest = Memo::new(move |_| facts.get().decisions.risks.clone());
+        Effect::new(move || {
+            let newest = newest.get();
+            if self.all.with_untracked(|all| *all != newest) {
+                self.all.update(|all| *all = newest);
+            }
+        });
+    }
+
+    fn count_retired(self) -> usize {
         self.all.with(|all| all.iter().filter(|risk| risk.retired.is_some()).count())
     }
 
