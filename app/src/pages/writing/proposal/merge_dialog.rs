@@ -33,8 +33,8 @@ use super::dialogs::Dialogs;
 use super::unsent_answers::{UnsentAnswers, listed_answers};
 use crate::backend;
 use crate::components::{
-    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Notice, Skeleton, SubmitButton, SummaryAnswer, SummaryQuestion,
-    Toasts, Tone, reveal_first, submit_on_enter,
+    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Notice, Refetchable, Skeleton, SubmitButton, SummaryAnswer,
+    SummaryQuestion, Toasts, Tone, reveal_first, submit_on_enter,
 };
 use crate::pages::links;
 use crate::routes::proposal_parts;
@@ -128,23 +128,23 @@ impl MergeForm {
 pub(crate) fn MergeDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let open = expect_context::<Dialogs>().merging;
-    let board = Action::new(|operation: &GetReviewBoard| backend::call(operation.clone()));
-    let choices = Action::new(|operation: &GetMergeChoices| backend::call(operation.clone()));
+    let proposal = ctx.margin.proposal;
+    let board = Refetchable::new(None, move || async move { backend::call(GetReviewBoard { proposal }).await.map(Some) });
+    let choices = Refetchable::new(None, move || async move { backend::call(GetMergeChoices { proposal }).await.map(Some) });
     Effect::new(move |_| {
         if open.get() {
             ctx.reviews_stale.track();
             ctx.margin.threads.with(|_| ());
-            board.dispatch(GetReviewBoard { proposal: ctx.margin.proposal });
-            choices.dispatch(GetMergeChoices { proposal: ctx.margin.proposal });
+            board.refetch();
+            choices.refetch();
         }
     });
-    // A failed fetch keeps the rows, and what was typed in them.
-    let loaded =
-        Memo::new(move |before: Option<&Option<_>>| choices.value().get().and_then(Result::ok).or_else(|| before.cloned().flatten()));
-    let form = MergeForm::new(&ctx, Sorting::new(ctx.margin.proposal, loaded));
+    let loaded = Memo::new(move |_| choices.get());
+    let fetch_error = Signal::derive(move || board.error().or_else(|| choices.error()).map(Err::<(), AppError>));
+    let form = MergeForm::new(&ctx, Sorting::new(proposal, loaded));
     let ShownRevision { number: revision, is_replaced } = form.revision;
     // The board speaks of the newest revision.
-    let own_board = move || board.value().get().and_then(Result::ok).filter(|_| !is_replaced.get());
+    let own_board = move || board.get().filter(|_| !is_replaced.get());
     let gate = Memo::new(move |_| own_board().map(|board| board.gate));
     let blocked = Signal::derive(move || loaded.with(Option::is_none) || !gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met)));
     let text_changed = move || {
@@ -165,14 +165,13 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 {move || say_missing(&awaited.get()).map(|missing| view! { <Notice tone=Tone::Warning>{missing}</Notice> })}
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
-                <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
+                <Show when=move || loaded.with(Option::is_none) && fetch_error.with(Option::is_none)><Skeleton/></Show>
                 <Show when=move || !is_first.get() && loaded.with(Option::is_some)><SummaryQuestion answer=form.today/></Show>
                 <Show when=move || loaded.with(|choices| choices.as_ref().is_some_and(|choices| choices.asks_built))><BuiltQuestion chosen=form.built/></Show>
                 <MergePoints sorting=form.sorting/>
                 <UnsentAnswers with_private=false except=moving/>
                 <FailedActsWarning/>
-                <CallError of=board.value()/>
-                <CallError of=choices.value()/>
+                <CallError of=fetch_error/>
                 <CallError of=form.merge.value()/>
                 <CallError of=form.apart.value()/>
                 <Show when=text_changed><TextChangedOptions pending=form.apart.pending() moving obstacle/></Show>
