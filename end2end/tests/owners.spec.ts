@@ -17,7 +17,7 @@ test('a group that owns a section is asked automatically, and one member approve
   const owners = page.getByRole('region', { name: 'Section owners' })
   await owners.getByText('Add owner').click()
   await owners.getByLabel('Heading').fill('Storage')
-  await owners.getByLabel(/^E-mail address/).fill('@security')
+  await owners.getByLabel('Person or @group').fill('@security')
   await owners.getByRole('button', { name: 'Save' }).click()
   await expect(owners.getByRole('listitem')).toContainText('@security')
 
