@@ -1,4 +1,4 @@
--- The schema after migrations/0096_one_search_index.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0102_ended_reasons.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -2140,6 +2140,9 @@ CREATE TABLE threads (
     via text DEFAULT current_via(),
     surroundings jsonb,
     number integer,
+    dismissed_at timestamp with time zone,
+    dismissed_by uuid,
+    dismiss_reason text,
     CONSTRAINT threads_follow_up_check CHECK (((length(follow_up) >= 1) AND (length(follow_up) <= 500))),
     CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text])))
 );
@@ -3275,6 +3278,8 @@ CREATE TRIGGER decisions_ranking AFTER INSERT ON decisions FOR EACH ROW EXECUTE 
 
 CREATE TRIGGER designs_changed AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION readers_changed();
 
+CREATE TRIGGER designs_ended_ranking AFTER UPDATE OF state ON designs FOR EACH ROW WHEN (((old.state = ANY (ARRAY['superseded'::text, 'withdrawn'::text])) OR (new.state = ANY (ARRAY['superseded'::text, 'withdrawn'::text])))) EXECUTE FUNCTION queue_text();
+
 CREATE TRIGGER designs_events AFTER UPDATE OF state, archived_at ON designs FOR EACH ROW WHEN (((old.state <> new.state) OR ((old.archived_at IS NULL) <> (new.archived_at IS NULL)))) EXECUTE FUNCTION state_event();
 
 CREATE TRIGGER designs_pictures AFTER DELETE ON designs FOR EACH ROW WHEN ((NOT old.restricted)) EXECUTE FUNCTION release_pictures();
@@ -3900,6 +3905,9 @@ ALTER TABLE ONLY threads
 
 ALTER TABLE ONLY threads
     ADD CONSTRAINT threads_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_dismissed_by_fkey FOREIGN KEY (dismissed_by) REFERENCES accounts(id) ON DELETE SET NULL;
 
 ALTER TABLE ONLY threads
     ADD CONSTRAINT threads_origin_fkey FOREIGN KEY (origin) REFERENCES proposals(id) ON DELETE SET NULL;
