@@ -17,7 +17,7 @@ use super::design::DesignState;
 use super::lifecycle::ForeignDesign;
 use crate::account::Person;
 use crate::proposal::{ClosedAs, ProposalState};
-use crate::sentence::{parse_stored_date, say_day, say_stored_date};
+use crate::sentence::{join_with_others, parse_stored_date, say_day, say_stored_date};
 
 /// How many days before its date a re-check reaches the owner, and the design's page.
 pub const RECHECK_NOTICE_DAYS: i32 = 7;
@@ -38,6 +38,9 @@ pub struct Standing {
     pub closed_as: Option<ClosedAs>,
     /// The words that hold, or that held until its end. `None` while it is undecided.
     pub words: Option<LeadingWords>,
+    /// The names of the people whose disagreement with any version has not been retired, oldest first.
+    #[serde(default)]
+    pub disagreed: Vec<String>,
     /// Set while it is superseded or withdrawn.
     pub end: Option<End>,
     pub built: Option<Built>,
@@ -185,6 +188,11 @@ impl Standing {
         self.notice_with_reason().filter(|_| is_explained).unwrap_or_else(|| self.introduce(words))
     }
 
+    /// Returns "Jonas disagreed.", or `None` if no disagreement stands.
+    pub fn say_disagreed(&self) -> Option<String> {
+        say_disagreed(&self.disagreed)
+    }
+
     /// Returns the version that another one replaced, or `None` for the first.
     pub fn version_before(&self, version: i32) -> Option<i32> {
         self.versions.iter().copied().rfind(|earlier| *earlier < version)
@@ -234,6 +242,11 @@ impl Recheck {
             format!("The re-check is due {on}{day}. After that, code that needs this design waits.")
         }
     }
+}
+
+/// Returns "Fay and Jonas disagreed.", or `None` without names.
+pub fn say_disagreed(names: &[String]) -> Option<String> {
+    (!names.is_empty()).then(|| format!("{} disagreed.", join_with_others(names.to_vec(), 0)))
 }
 
 fn say_on(when: Option<&Moment>) -> String {

@@ -15,6 +15,9 @@ pub struct StandingItem {
     pub notice: Option<String>,
     /// The words that hold, or that held until its end. Those of an amendment begin with its date. Empty if nobody wrote any.
     pub words: String,
+    /// The names of the people whose disagreement has not been retired, oldest first.
+    #[serde(default)]
+    pub disagreed: Vec<String>,
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
     /// When that version was merged, or the design was closed. Null while it is undecided, and for an imported decision.
@@ -64,6 +67,7 @@ impl From<Standing> for StandingItem {
             notice: standing.notice_with_reason(),
             words: standing.dated_words(),
             overdue: standing.is_overdue(),
+            disagreed: standing.disagreed,
             version: standing.version,
             since: time(standing.words.and_then(|words| words.when)),
             end: standing.end.map(end),

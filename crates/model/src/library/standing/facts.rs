@@ -23,6 +23,9 @@ pub struct StandingFacts {
     proposal: Option<ProposalFacts>,
     /// That of the newest version.
     decision: Option<DecisionFacts>,
+    /// The writers of the disagreements that stand, oldest first, each once. `None` for a deleted account.
+    #[serde(default)]
+    disagreed: Vec<Option<String>>,
     /// The newest one, while the design is superseded or withdrawn.
     state_change: Option<StateChange>,
     /// `None` also if the viewer cannot read it.
@@ -99,6 +102,7 @@ impl From<StandingFacts> for Standing {
                 Some(decision) => Some(decision.into_words(versions.len() > 1)),
                 None => proposal.and_then(ProposalFacts::into_words),
             },
+            disagreed: facts.disagreed.into_iter().map(|name| name.unwrap_or_else(|| FORMER_MEMBER.into())).collect(),
             end: is_retired(state).then(|| end(state, facts.state_change, facts.successor)),
             state,
             version,
