@@ -38,9 +38,9 @@ pub struct Standing {
     pub closed_as: Option<ClosedAs>,
     /// The words that hold, or that held until its end. `None` while it is undecided.
     pub words: Option<LeadingWords>,
-    /// The names of the people whose disagreement with any version has not been retired, oldest first.
+    /// The people whose disagreement has not been retired, oldest first. Each is listed once for a version.
     #[serde(default)]
-    pub disagreed: Vec<String>,
+    pub disagreed: Vec<Dissenter>,
     /// Set while it is superseded or withdrawn.
     pub end: Option<End>,
     pub built: Option<Built>,
@@ -63,6 +63,13 @@ pub struct LeadingWords {
     pub text: String,
     /// The newest merge, or the closing. `None` if an import or a move brought the decision.
     pub when: Option<Moment>,
+}
+
+/// Somebody who disagreed with the decision that made a version.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dissenter {
+    pub version: i32,
+    pub name: String,
 }
 
 /// Where the leading words were written.
@@ -190,7 +197,23 @@ impl Standing {
 
     /// Returns "Jonas disagreed.", or `None` if no disagreement stands.
     pub fn say_disagreed(&self) -> Option<String> {
-        say_disagreed(&self.disagreed)
+        say_disagreed(&self.disagreed_names(None))
+    }
+
+    /// Does the same for one version's decision.
+    pub fn say_disagreed_with(&self, version: i32) -> Option<String> {
+        say_disagreed(&self.disagreed_names(Some(version)))
+    }
+
+    /// Returns each name once, of all versions or of only one.
+    pub fn disagreed_names(&self, only: Option<i32>) -> Vec<String> {
+        let mut names = Vec::new();
+        for Dissenter { version, name } in &self.disagreed {
+            if only.is_none_or(|only| only == *version) && !names.contains(name) {
+                names.push(name.clone());
+            }
+        }
+        names
     }
 
     /// Returns the version that another one replaced, or `None` for the first.

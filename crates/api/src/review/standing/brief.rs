@@ -67,7 +67,7 @@ impl From<Standing> for StandingItem {
             notice: standing.notice_with_reason(),
             words: standing.dated_words(),
             overdue: standing.is_overdue(),
-            disagreed: standing.disagreed,
+            disagreed: standing.disagreed_names(None),
             version: standing.version,
             since: time(standing.words.and_then(|words| words.when)),
             end: standing.end.map(end),

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::{Built, End, LeadingWords, Moment, Recheck, Source, Standing, Successor};
+use super::{Built, Dissenter, End, LeadingWords, Moment, Recheck, Source, Standing, Successor};
 use crate::account::Person;
 use crate::design::DesignState;
 use crate::erasure::FORMER_MEMBER;
@@ -23,9 +23,9 @@ pub struct StandingFacts {
     proposal: Option<ProposalFacts>,
     /// That of the newest version.
     decision: Option<DecisionFacts>,
-    /// The writers of the disagreements that stand, oldest first, each once. `None` for a deleted account.
+    /// The writers of the disagreements that stand, oldest first, as the version and the name. A deleted account has no name.
     #[serde(default)]
-    disagreed: Vec<Option<String>>,
+    disagreed: Vec<(i32, Option<String>)>,
     /// The newest one, while the design is superseded or withdrawn.
     state_change: Option<StateChange>,
     /// `None` also if the viewer cannot read it.
@@ -102,7 +102,7 @@ impl From<StandingFacts> for Standing {
                 Some(decision) => Some(decision.into_words(versions.len() > 1)),
                 None => proposal.and_then(ProposalFacts::into_words),
             },
-            disagreed: facts.disagreed.into_iter().map(|name| name.unwrap_or_else(|| FORMER_MEMBER.into())).collect(),
+            disagreed: facts.disagreed.into_iter().map(dissenter).collect(),
             end: is_retired(state).then(|| end(state, facts.state_change, facts.successor)),
             state,
             version,
@@ -139,6 +139,10 @@ impl DecisionFacts {
         let text = self.current_summary.or(self.merge_summary).or(why).or(title).unwrap_or_default();
         LeadingWords { source, text, when: (!self.is_imported).then_some(self.merged_at) }
     }
+}
+
+fn dissenter((version, name): (i32, Option<String>)) -> Dissenter {
+    Dissenter { version, name: name.unwrap_or_else(|| FORMER_MEMBER.into()) }
 }
 
 /// An import ends a design without a change of state, so the newest change may be missing, or may have led to another state.

@@ -102,3 +102,11 @@ fn an_end_takes_only_its_own_change_of_state_and_tells_nothing_of_a_restricted_s
     let successor = Some(Successor { number: 2, name: "RFC-2".into(), title: None, has_ended: false });
     assert_eq!(end("implemented"), End { by: None, when: None, reason: String::new(), successor });
 }
+
+#[test]
+fn a_design_names_everybody_who_disagreed_and_a_decision_only_its_own() {
+    let standing = chosen(json!({ "disagreed": [[1, "Jonas"], [1, null], [3, "Jonas"], [3, "Fay"]] }));
+    assert_eq!(standing.say_disagreed().unwrap(), "Jonas, former member and Fay disagreed.");
+    assert_eq!([2, 3].map(|version| standing.say_disagreed_with(version)), [None, Some("Jonas and Fay disagreed.".into())]);
+    assert_eq!(chosen(json!({})).say_disagreed(), None);
+}
