@@ -49,7 +49,7 @@ ids! {
     ThreadId,
     /// A message in a thread.
     CommentId,
-    /// A risk that a merge accepted. One that began as a thread has that thread's id.
+    /// A risk or a disagreement that a decision keeps. A risk that began as a thread has that thread's id.
     RiskId,
     /// A link for joining a team.
     InvitationId,

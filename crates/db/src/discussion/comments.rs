@@ -9,6 +9,10 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::{parse_enum, person};
 
+mod disagreements;
+
+pub use disagreements::{DisagreementRow, list_disagreements};
+
 pub struct NewComment<'a> {
     pub id: CommentId,
     pub thread: ThreadId,

@@ -1,7 +1,7 @@
 //! Accepted versions and their decisions, written by a merge. Nothing that a hash covers is ever updated.
 
 use model::account::Person;
-use model::decision::{DecisionSummary, OpenRisk, ResolvedThread, ThreadOutcome, Vote};
+use model::decision::{DecisionSummary, Disagreement, OpenRisk, ResolvedThread, ThreadOutcome, Vote};
 use model::gate::Requirement;
 use model::ids::{AccountId, DesignId, ProposalId};
 use model::origin::Origin;
@@ -16,6 +16,7 @@ use crate::Writer;
 use crate::decode::person;
 
 mod corrections;
+mod disagreements;
 mod exchanges;
 mod follow_ups;
 mod gate;
@@ -25,6 +26,7 @@ mod retired_risks;
 mod summaries;
 
 pub use corrections::{correct_merge_summary, correct_summaries, find_merge_summary, list_corrections};
+pub use disagreements::{DisputedDecision, StoredDisagreement, StoredOverride, list_disputed};
 pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
 pub use follow_ups::{
     NewFollowUp, cancel_follow_ups, find_follow_up, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
@@ -97,6 +99,7 @@ pub struct NewDecision<'a> {
     /// What was decided and why; can be empty.
     pub summary: &'a str,
     pub outcomes: &'a [ThreadOutcome],
+    pub disagreements: &'a [Disagreement],
     /// Set if an import accepts the text, and no review.
     pub imported: Option<&'a Origin>,
     /// The asked reviewers whose verdict the merge did not wait for.
@@ -110,9 +113,12 @@ pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
         "
         insert into decisions (
             design, version, proposal, revision, why, authors, suggesters, votes, gate, practices, risks, merged_by, merged_at,
-            summary, outcomes, imported, awaited
+            summary, outcomes, imported, awaited, disagreements
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, nullif($14, ''), nullif($15::jsonb, '[]'), $16, nullif($17::uuid[], '{}'))
+        values (
+            $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+            nullif($14, ''), nullif($15::jsonb, '[]'), $16, nullif($17::uuid[], '{}'), nullif($18::jsonb, '[]')
+        )
         ",
         new.design.0,
         new.version,
@@ -131,6 +137,7 @@ pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
         Json(new.outcomes) as _,
         new.imported.map(Json) as _,
         &new.awaited.iter().map(|account| account.0).collect::<Vec<_>>(),
+        Json(new.disagreements.iter().map(StoredDisagreement::new).collect::<Vec<_>>()) as _,
     )
     .execute(&mut **db)
     .await?;

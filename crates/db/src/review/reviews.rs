@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use model::account::Person;
 use model::approval::{IneligibleReason, SubmittedVerdict, VerdictOutcome};
-use model::ids::{AccountId, ProposalId, ReviewId};
+use model::gate::Override;
+use model::ids::{AccountId, ProposalId, ReviewId, ThreadId};
 use model::request::{Party, ReviewRequest};
 use model::review::Verdict;
 use sqlx::PgExecutor;
@@ -72,7 +72,9 @@ pub struct ReviewRow {
     pub is_by_token: bool,
     pub is_by_machine: bool,
     /// Who dismissed it and why.
-    pub dismissed: Option<(Person, String)>,
+    pub dismissed: Option<Override>,
+    /// The thread that holds its summary.
+    pub point: Option<ThreadId>,
 }
 
 /// Lists all reviews of a proposal, oldest first. The rules need all of them, because each can supersede earlier reviews.
@@ -89,7 +91,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
                 reviews.via is not null and sample_team_of(reviews.account) is null as "is_by_token!",
                 case when givers.kind = 'machine' then is_machine(givers.id) else false end as "is_by_machine!",
                 reviews.after_operator_link, reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
-                reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
+                reviews.point, reviews.dismissed_at, coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
                 givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
                 -- what counted in a merged proposal is in its decision
                 case when reviews.verdict = 'approve' and proposals.state <> 'merged' then barred(designs, reviews.account) end as barred
@@ -108,7 +110,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
     .fetch_all(db)
     .await?;
     let reviews = rows.into_iter().map(|row| {
-        let outcome = match (row.withdrawn, row.dismissed, row.lapsed) {
+        let outcome = match (row.withdrawn, row.dismissed_at.is_some(), row.lapsed) {
             (true, ..) => VerdictOutcome::Withdrawn,
             (_, true, _) => VerdictOutcome::Dismissed,
             (_, _, true) => VerdictOutcome::ReviewerLeft,
@@ -121,7 +123,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
         };
         let submitted =
             SubmittedVerdict { by: person(row.by, row.by_name), revision: row.revision, verdict: parse_enum(&row.verdict)?, outcome };
-        let dismissed = row.dismissed.then(|| (person(row.admin, row.admin_name), row.dismiss_reason));
+        let dismissed = row.dismissed_at.map(|at| Override { by: person(row.admin, row.admin_name), reason: row.dismiss_reason, at });
         let review = ReviewRow {
             id: ReviewId(row.id),
             submitted,
@@ -134,6 +136,7 @@ pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]
             after_operator_reset: row.after_operator_reset,
             after_operator_link: row.after_operator_link,
             dismissed,
+            point: row.point.map(ThreadId),
         };
         Ok((ProposalId(row.proposal), review))
     });

@@ -2,11 +2,13 @@
 
 mod correction;
 mod decisions;
+mod disagreement;
 mod leading;
 mod outcome;
 
 pub use correction::{Correction, corrections_of};
 pub use decisions::{Amendment, Decisions, FirstDecision, Lead, Retirement, Risk, Summary};
+pub use disagreement::Disagreement;
 pub use leading::{FollowUp, Refusal};
 pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};

@@ -23,6 +23,7 @@ use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 mod correct;
+pub(crate) mod disagreements;
 pub(crate) mod follow_ups;
 pub(super) mod risks;
 mod standing;

@@ -1,13 +1,17 @@
 //! Loads everything that a proposal's gate depends on, so that lists, the page and the merge evaluate the same rows.
 
+use std::collections::BTreeSet;
+
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
+use model::decision::Vote;
 use model::gate::{Gate, GateFacts};
 use model::ids::ProposalId;
 use model::proposal::ProposalState;
 use sqlx::PgConnection;
 use time::OffsetDateTime;
 
+use super::reviews::review_status;
 use super::revisions::has_content;
 use crate::{Error, Result, Service};
 
@@ -27,6 +31,25 @@ pub(crate) struct GateInput {
 impl GateInput {
     pub fn gate(&self) -> Gate {
         Gate::evaluate(&self.facts)
+    }
+
+    /// Returns every vote on every revision, oldest first, including those that did not count.
+    pub fn votes(&self) -> Vec<Vote> {
+        let covered = self.facts.coverage();
+        let counted: BTreeSet<usize> = covered.iter().flat_map(|covered| covered.by.iter().copied()).collect();
+        let reviews = self.reviews.iter().enumerate();
+        reviews
+            .map(|(index, review)| Vote {
+                by: review.submitted.by.clone().via(review.via.clone()),
+                revision: review.submitted.revision,
+                verdict: review.submitted.verdict,
+                summary: review.summary.clone(),
+                at: review.at,
+                counted: counted.contains(&index),
+                standing: review_status(self, index),
+                carried_from: review.carried_from,
+            })
+            .collect()
     }
 }
 

@@ -876,7 +876,7 @@ export type NextStep = {
 };
 
 /** What a reply says of a point. */
-export type Outcome = "done" | "wont_do" | "not_yet" | "agreed" | "risk" | "follow_up" | "parked";
+export type Outcome = "done" | "wont_do" | "not_yet" | "disagree" | "agreed" | "risk" | "follow_up" | "parked";
 
 /** An admin's override of a requirement. */
 export type Override = { by: Person; reason: string; at: string };

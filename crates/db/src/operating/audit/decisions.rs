@@ -62,6 +62,7 @@ pub async fn load_decisions(db: impl PgExecutor<'_>, keys: &[DecisionKey]) -> sq
             || case when decisions.summary is null then '{}' else jsonb_build_object('summary', decisions.summary) end
             || case when decisions.outcomes is null then '{}' else jsonb_build_object('outcomes', decisions.outcomes) end
             || case when decisions.awaited is null then '{}' else jsonb_build_object('awaited', decisions.awaited) end
+            || case when decisions.disagreements is null then '{}' else jsonb_build_object('disagreements', decisions.disagreements) end
             || case when decisions.via is null then '{}' else jsonb_build_object('via', decisions.via) end
             || case when decisions.imported is null then '{}' else jsonb_build_object('imported', decisions.imported) end
             || case when versions.pictures = '{}' and versions.pictures_hash is null then '{}'

@@ -18,6 +18,9 @@ pub enum Outcome {
     WontDo,
     /// The person who started it is not satisfied, which reopens it.
     NotYet,
+    /// The person who started it disagrees, but lets the design go ahead. It is never a draft, and its thread is resolved.
+    /// A withdrawn disagreement loses this outcome.
+    Disagree,
     /// A meeting settled it. Anything that is left to do is the authors'.
     Agreed,
     /// A meeting accepted it as a risk.
@@ -29,7 +32,8 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    pub const ALL: [Self; 7] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::Risk, Self::FollowUp, Self::Parked];
+    pub const ALL: [Self; 8] =
+        [Self::Done, Self::WontDo, Self::NotYet, Self::Disagree, Self::Agreed, Self::Risk, Self::FollowUp, Self::Parked];
 
     /// Returns whether it is posted at once in a meeting, and is never a draft.
     pub fn is_from_meeting(self) -> bool {
@@ -42,6 +46,7 @@ impl Outcome {
             Self::Done => "done",
             Self::WontDo => "wont_do",
             Self::NotYet => "not_yet",
+            Self::Disagree => "disagree",
             Self::Agreed => "agreed",
             Self::Risk => "risk",
             Self::FollowUp => "follow_up",
@@ -55,6 +60,7 @@ impl Outcome {
             Self::Done => "Done",
             Self::WontDo => "Won’t do",
             Self::NotYet => "Not yet",
+            Self::Disagree => "Disagree, but go ahead",
             Self::Agreed => "Settled",
             Self::Risk => "Risk",
             Self::FollowUp => "Follow-up",
@@ -120,6 +126,11 @@ impl Thread {
 
     pub fn drafted_outcome(&self) -> Option<Outcome> {
         self.drafted_answer()?.outcome
+    }
+
+    /// Returns the comment in which its starter disagrees.
+    pub fn disagreement(&self) -> Option<&Comment> {
+        self.comments.iter().find(|comment| comment.outcome == Some(Outcome::Disagree))
     }
 
     /// Returns the comment with a meeting's outcome, unless the point has been answered or checked since.

@@ -26,7 +26,7 @@ impl Handle<AnswerPoint> for Service {
     async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body, shared, changes }: AnswerPoint) -> Result<CommentId> {
         let permission = if outcome == Outcome::NotYet { Permission::Judge } else { Permission::Write };
         let (grant, _) = self.authorize_thread(caller, thread, permission).await?;
-        if outcome.is_from_meeting() {
+        if !matches!(outcome, Outcome::Done | Outcome::WontDo | Outcome::NotYet) {
             return Err(Error::invalid("outcome", "Choose done, wont_do or not_yet."));
         }
         self.charge(caller, Cost::Comment)?;

@@ -58,7 +58,7 @@ fn person_and_date(outcome: Outcome, to: Option<AccountId>, due: Option<Date>) -
         (Outcome::FollowUp, Some(to), Some(due)) => Ok(Some((to, due))),
         (Outcome::FollowUp, None, _) => Err(Error::invalid("to", "Choose who follows this up.")),
         (Outcome::FollowUp, _, None) => Err(Error::invalid("due", "Choose a date for the follow-up.")),
-        (Outcome::Done | Outcome::WontDo | Outcome::NotYet, ..) => {
+        (Outcome::Done | Outcome::WontDo | Outcome::NotYet | Outcome::Disagree, ..) => {
             Err(Error::invalid("outcome", "Choose agreed, risk, follow_up or parked."))
         }
     }

@@ -19,14 +19,18 @@ impl Service {
         Ok(markdown_fields::required("body", &render::link_mentions(body, &mentionables))?.to_owned())
     }
 
-    /// The same for a comment that may have an outcome. Only "Won't do", "Not yet", "Risk" and "Follow-up" need words.
+    /// The same for a comment that may have an outcome. Only "Done", "Settled" and "Parked" need no words.
     pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
         if outcome == Some(Outcome::Risk) {
             text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
         }
+        if outcome == Some(Outcome::Disagree) {
+            text_fields::limited("body", &render::strip_markup(body), model::decision::MAX_WORDS)?;
+        }
         match outcome.filter(|_| body.trim().is_empty()) {
             Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),
             Some(Outcome::NotYet) => Err(Error::invalid("body", "Say what is missing.")),
+            Some(Outcome::Disagree) => Err(Error::invalid("body", "Say what you disagree with. The decision keeps your words.")),
             Some(Outcome::Risk) => Err(Error::invalid("body", "Say what the risk is.")),
             Some(Outcome::FollowUp) => Err(Error::invalid("body", "Say what is to be done.")),
             Some(Outcome::Done | Outcome::Agreed | Outcome::Parked) => Ok(String::new()),

@@ -177,7 +177,7 @@ pub(super) fn turn_after(before: TurnState, by: AccountId, outcome: Option<Outco
         Some(Outcome::NotYet) => TurnState { resolved: false, answered: false, ..before },
         Some(Outcome::Done | Outcome::WontDo) => TurnState { answered: before.answered || !before.resolved, ..before },
         Some(Outcome::Agreed | Outcome::FollowUp) => TurnState { answered: false, ..before },
-        Some(Outcome::Risk | Outcome::Parked) => before,
+        Some(Outcome::Disagree | Outcome::Risk | Outcome::Parked) => before,
         None => TurnState { answered: before.is_answered_after_reply(by, authors), ..before },
     }
 }

@@ -126,6 +126,7 @@ pub async fn decide(change: &mut Change, arrival: &Arrival, seq: i64, summary: &
         risks: &[],
         summary,
         outcomes,
+        disagreements: &[],
         imported: Some(origin),
         by,
         at,

@@ -1,15 +1,15 @@
 //! The decision record: the votes, the gate and the open threads, with names as they are at the merge.
 
-use std::collections::BTreeSet;
-
 use db::decisions::NewDecision;
 use db::threads::ThreadRow;
-use model::decision::{OpenRisk, ThreadOutcome, Vote};
+use model::decision::{OpenRisk, ThreadOutcome};
+use model::ids::RiskId;
+use platform::clock::fresh_id;
 
 use super::PreparedMerge;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
-use crate::review::reviews::review_status;
+use crate::review::decisions::disagreements;
 
 /// Records the decision, with the threads that are open and what becomes of them.
 pub(super) async fn decision(
@@ -28,6 +28,14 @@ pub(super) async fn decision(
     let suggesters = db::suggestions::list_credited(&mut *change.tx, context.proposal).await?;
     let mut awaited = db::review_requests::list_awaited(&mut *change.tx, context.proposal).await?;
     awaited.sort_unstable();
+    let mut disagreements = disagreements::collect(&mut change.tx, (context.proposal, context.number), gate_input, change.at).await?;
+    // A dismissed comment about the later edits has moved on with them.
+    let has_moved = |thread| gate_input.facts.dismissed.iter().any(|one| one.thread == thread) && open.iter().all(|row| row.id != thread);
+    disagreements.retain(|disagreement| !disagreement.thread.is_some_and(has_moved));
+    for disagreement in &mut disagreements {
+        // Its thread may also become a risk, which is retired by the thread's id.
+        disagreement.id = RiskId(fresh_id());
+    }
     let new = NewDecision {
         design: context.design,
         version: *version,
@@ -36,12 +44,13 @@ pub(super) async fn decision(
         why: &context.why,
         authors: &authors,
         suggesters: &suggesters,
-        votes: &votes(merge),
+        votes: &gate_input.votes(),
         gate: &gate_input.gate().requirements,
         practices: gate_input.facts.practices.as_deref().unwrap_or_default(),
         risks: &open.iter().map(risk).collect::<Vec<_>>(),
         summary,
         outcomes,
+        disagreements: &disagreements,
         imported: None,
         awaited: &awaited,
         by: change.by.account,
@@ -49,25 +58,6 @@ pub(super) async fn decision(
     };
     db::decisions::insert(&mut change.tx, new).await?;
     db::decisions::save_resolved_threads(&mut change.tx, context.design, *version, MAX_OPEN_THREADS).await
-}
-
-/// Returns every vote on every revision, oldest first, including those that did not count.
-fn votes(merge: &PreparedMerge) -> Vec<Vote> {
-    let covered = merge.gate_input.facts.coverage();
-    let counted: BTreeSet<usize> = covered.iter().flat_map(|covered| covered.by.iter().copied()).collect();
-    let reviews = merge.gate_input.reviews.iter().enumerate();
-    reviews
-        .map(|(index, review)| Vote {
-            by: review.submitted.by.clone().via(review.via.clone()),
-            revision: review.submitted.revision,
-            verdict: review.submitted.verdict,
-            summary: review.summary.clone(),
-            at: review.at,
-            counted: counted.contains(&index),
-            standing: review_status(&merge.gate_input, index),
-            carried_from: review.carried_from,
-        })
-        .collect()
 }
 
 fn risk(thread: &ThreadRow) -> OpenRisk {

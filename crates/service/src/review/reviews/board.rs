@@ -155,7 +155,9 @@ pub(crate) fn review_status(gate_input: &GateInput, index: usize) -> ReviewStatu
     let review = &gate_input.reviews[index];
     match (review.submitted.outcome, &review.dismissed) {
         (VerdictOutcome::Withdrawn, _) => ReviewStatus::Withdrawn,
-        (VerdictOutcome::Dismissed, Some((by, reason))) => ReviewStatus::Dismissed { by: by.clone(), reason: reason.clone() },
+        (VerdictOutcome::Dismissed, Some(model::gate::Override { by, reason, .. })) => {
+            ReviewStatus::Dismissed { by: by.clone(), reason: reason.clone() }
+        }
         (VerdictOutcome::ReviewerLeft | VerdictOutcome::Dismissed, _) => ReviewStatus::Lapsed,
         _ if is_replaced(&gate_input.facts.verdicts, index) => ReviewStatus::Replaced,
         (VerdictOutcome::Ineligible(why), _) => ReviewStatus::Barred(why),
