@@ -5,6 +5,7 @@
 pub mod api;
 pub mod cli;
 mod comparison;
+mod decided_before;
 mod error;
 mod invisible;
 pub mod io;

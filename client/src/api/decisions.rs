@@ -3,6 +3,7 @@
 use api::search::RelatedList;
 use api::standing::answers::DesignStanding;
 use api::why::answers::PassageList;
+use uuid::Uuid;
 
 use super::answers::WithJson;
 use super::{Api, DesignRef, query};
@@ -22,7 +23,11 @@ impl Api {
             let all = self.list_proposals(place).await?;
             all.iter().find(|one| one.state == "merged").or(all.first()).ok_or_else(super::unexpected)?.id
         };
-        self.get(&format!("/proposals/{id}/related")).await
+        self.related_to_proposal(id).await
+    }
+
+    pub(crate) async fn related_to_proposal(&self, proposal: Uuid) -> Result<WithJson<RelatedList>> {
+        self.get(&format!("/proposals/{proposal}/related")).await
     }
 
     /// Of a proposal, it returns only the passages that the proposal changes.

@@ -10,7 +10,7 @@ use uuid::Uuid;
 use super::{find_proposal, parse_name};
 use crate::api::points::NewPoint;
 use crate::api::{Api, Start};
-use crate::{Error, Result, report, reviewers};
+use crate::{Error, Result, decided_before, report, reviewers};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -45,7 +45,8 @@ pub async fn create(api: &Api, Create { markdown, title, template, checklist, de
         _ => return Err(Error::usage("Give `markdown` or `template` for a new design, or `design` and `title` for a change.")),
     };
     let proposal: ProposalDetails = api.get(&format!("/proposals/{}", proposal.id)).await?;
-    Ok(report::paragraphs([report::proposal(&proposal)].into_iter().chain(warnings), ""))
+    let (earlier, _) = decided_before::look_up(api, proposal.id).await;
+    Ok(report::paragraphs([report::proposal(&proposal)].into_iter().chain(warnings).chain(earlier), ""))
 }
 
 #[derive(Deserialize)]
@@ -171,5 +172,5 @@ pub struct Sending {
 pub async fn send(api: &Api, Sending { proposal, to, note, due }: Sending) -> Result<String> {
     let id = find_proposal(api, &proposal).await?.1.id;
     let (text, sent) = reviewers::send(api, id, json!({ "reviewers": to, "note": note, "due": due }), "`to`").await?;
-    Ok(if sent["awaited"] == json!([]) { text } else { format!("{text} Call `turn` with `wait` to hear back.") })
+    Ok(if sent["awaited"] == json!([]) { text } else { format!("{text}\n\nCall `turn` with `wait` to hear back.") })
 }

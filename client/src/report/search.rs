@@ -4,6 +4,7 @@ use api::designs::answers::{CorrectedWord, DesignItem, DesignList};
 use api::search::{RelatedItem, RelatedList};
 use api::standing::brief::StandingItem;
 use model::sentence::{strip_tags, truncate_quote};
+use model::standing::say_disagreed;
 
 use crate::api::answers::{listed_state, state_word};
 
@@ -41,15 +42,27 @@ fn design(design: &DesignItem) -> String {
 }
 
 pub fn related(RelatedList { items, incomplete }: &RelatedList) -> String {
-    let row = |design: &RelatedItem| {
-        [format!("- D-{} “{}” ({})", design.number, design.title, state_word(&design.state, design.closed_as.as_deref(), false))]
-            .into_iter()
-            .chain(lead(&design.standing, design.today.as_deref()))
-            .chain(decided(&design.decision))
-    };
     let warning = incomplete.as_ref().map(|incomplete| incomplete.message.clone());
-    let rows: Vec<String> = items.iter().flat_map(row).chain(warning).collect();
+    let rows: Vec<String> = items.iter().flat_map(earlier_decision).chain(warning).collect();
     if rows.is_empty() { NONE_FOUND.into() } else { rows.join("\n") }
+}
+
+/// Follows the result of a write, so it never says to try again. Returns `None` if the list is empty and complete.
+pub fn decided_before(RelatedList { items, incomplete }: &RelatedList) -> Option<String> {
+    let list = (!items.is_empty()).then(|| {
+        let rows: Vec<String> = items.iter().flat_map(earlier_decision).collect();
+        format!("Decided before:\n{}\n\n`decision` shows a design’s reasons, risks and disagreements.", rows.join("\n"))
+    });
+    let warning = incomplete.as_ref().map(|_| "Earlier decisions may be missing until all designs are indexed. `related` looks again.");
+    list.into_iter().chain(warning.map(str::to_owned)).reduce(|list, warning| format!("{list} {warning}"))
+}
+
+fn earlier_decision(design: &RelatedItem) -> impl Iterator<Item = String> + use<> {
+    [format!("- D-{} “{}” ({})", design.number, design.title, state_word(&design.state, design.closed_as.as_deref(), false))]
+        .into_iter()
+        .chain(lead(&design.standing, design.today.as_deref()))
+        .chain(decided(&design.decision))
+        .chain(say_disagreed(&design.standing.disagreed).as_deref().and_then(decided))
 }
 
 /// Returns why the design no longer holds, and then the words of an amended design.

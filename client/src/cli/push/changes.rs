@@ -1,14 +1,14 @@
 //! Tells what a push has changed, or would remove.
 
 use api::proposals::answers::ProposalDetails;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::api::Api;
-use crate::api::answers::WithJson;
+use crate::api::answers::{WithJson, is_open};
 use crate::cli::checkout::Link;
 use crate::cli::files::Files;
 use crate::cli::output::{Exit, Output};
-use crate::{Result, report};
+use crate::{Result, decided_before, report};
 
 /// A longer diff would push the rest of the message off the screen.
 const MAX_LINES: usize = 200;
@@ -43,9 +43,14 @@ pub async fn describe(api: &Api, link: &Link, Changes { diff, is_new, is_renamed
         text.push(format!("{file} looks like an older copy. It lacks these changes, which stay on the server:\n{}", shorten(kept)));
         text.push(format!("To get them, run “quorum pull {file}”. If you undid them on purpose, run “quorum push {file} --force”."));
     }
+    let (earlier, related) = match proposal.as_ref().filter(|proposal| is_open(&proposal.state)) {
+        Some(open) => decided_before::look_up(api, open.id).await,
+        None => (None, Value::Null),
+    };
+    text.extend(earlier);
     let data = json!({
         "changed": is_changed, "proposal": proposal, "added": added, "removed": removed, "diff": diff, "pictures": pictures,
-        "behind": kept.is_some(), "kept": kept,
+        "behind": kept.is_some(), "kept": kept, "decided_before": related,
     });
     Ok(Output::new(report::paragraphs(text, ""), data))
 }

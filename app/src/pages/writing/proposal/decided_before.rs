@@ -132,7 +132,8 @@ fn search_link(is_hovered: RwSignal<bool>, has_focus: RwSignal<bool>) -> AnyView
 
 /// Leaves out the score, which changes with every word typed.
 fn row_key(design: &EarlierDecision) -> String {
-    [design.link.as_str(), &design.title, &design.line, design.standing.stage().label()].join("\n")
+    let disagreed = design.standing.say_disagreed().unwrap_or_default();
+    [design.link.as_str(), &design.title, &design.line, design.standing.stage().label(), &disagreed].join("\n")
 }
 
 fn row(EarlierDecision { number, title, standing, line, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
@@ -144,6 +145,7 @@ fn row(EarlierDecision { number, title, standing, line, at, is_undated, link, ..
             <StageBadge stage=standing.stage()/>
             <span class="year">{(!is_undated).then(|| at.year())}</span>
             <p>{decision}</p>
+            {standing.say_disagreed().map(|who| view! { <p>{spell_out(&who)}</p> })}
         </li>
     }
     .into_any()
