@@ -9,4 +9,5 @@ pub mod reaction;
 pub mod selection;
 pub mod suggestion;
 pub mod thread;
+pub mod unsent_answers;
 pub mod why;

@@ -19,7 +19,7 @@ pub mod sentence;
 mod signing_in;
 mod writing;
 
-pub use discussion::{anchor, comment_pictures, debate, outgoing, rail, reaction, selection, suggestion, thread, why};
+pub use discussion::{anchor, comment_pictures, debate, outgoing, rail, reaction, selection, suggestion, thread, unsent_answers, why};
 pub use integrations::{integration, pull_request};
 pub use library::{
     architecture, architecture_edit, design, file_path, label, lifecycle, listing, map, name_list, origin, owner, picture, policy,

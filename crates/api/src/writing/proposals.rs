@@ -255,7 +255,7 @@ operations! {
         /// What changed and what the reviewers should look at, as Markdown. They see it above the text.
         #[serde(default)]
         note: String,
-    } -> i32, limit: LongForm, rest: {
+    } -> RevisionRef, limit: LongForm, rest: {
         route: Post("/proposals/{id}/revisions"), id: "send_for_review", tag: "proposals",
         summary: "Send for review: freeze a revision and request reviews. If the text is unchanged, returns the existing revision.",
         answer: Answer::json::<Self, RevisionRef>(200, "The new or existing revision"),

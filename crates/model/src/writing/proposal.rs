@@ -14,6 +14,7 @@ use crate::revision::RevisionSummary;
 use crate::role::Role;
 use crate::section::Heading;
 use crate::status::Status;
+use crate::unsent_answers::UnsentAnswers;
 
 pub mod landing;
 pub mod mode;
@@ -330,4 +331,7 @@ pub struct MergeResult {
     pub version: i32,
     /// The number of the new proposal that holds the edits made after the revision, if any.
     pub rest: Option<i32>,
+    /// Only a token's merge has any, so pages do not get them.
+    #[serde(skip)]
+    pub unsent_answers: Option<UnsentAnswers>,
 }

@@ -37,6 +37,7 @@ pub(crate) mod replies;
 pub(crate) mod resolve;
 pub(crate) mod start;
 pub(crate) mod summaries;
+mod unsent_answers;
 mod why;
 mod withdraw;
 

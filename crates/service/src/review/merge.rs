@@ -25,6 +25,7 @@ use model::numbering::next_number;
 use model::proposal::MergeResult;
 use model::role::Permission;
 use model::sentence::truncate_quote;
+use model::unsent_answers::Occasion;
 use rooms::document::Document;
 use rooms::{lineage, log};
 use sqlx::PgConnection;
@@ -123,6 +124,7 @@ impl Service {
             Some(later) => Some(later.fork(&mut change, &merge, state.clone()).await?),
             None => None,
         };
+        let unsent_answers = self.find_unsent_answers(&mut change.tx, caller, proposal, Occasion::Merge).await?;
         publish_shared(&mut change, &merge.context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
         let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
         outcomes::reopen_unsettled(&mut change, proposal, &conclusions, &given).await?;
@@ -141,7 +143,7 @@ impl Service {
             rest.announce(&mut change, &merge).await?;
         }
         change.commit().await?;
-        Ok(MergeResult { version: merge.version, rest: rest.map(|rest| rest.number) })
+        Ok(MergeResult { version: merge.version, rest: rest.map(|rest| rest.number), unsent_answers })
     }
 
     /// A decision never changes, so its risks can be read before the lock.

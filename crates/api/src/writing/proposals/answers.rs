@@ -4,6 +4,7 @@ use model::next_step::NextStep;
 use model::proposal::{MergeResult, ProposalPage};
 use model::request::{Candidate, Party};
 use model::revision::RevisionSummary;
+use model::unsent_answers::UnsentAnswers;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -11,16 +12,29 @@ use uuid::Uuid;
 use crate::rest::{PersonRef, ToSchema, enums, word};
 use crate::texts::InvisibleCharacters;
 
-/// A revision's number.
-#[derive(Serialize, Deserialize, ToSchema)]
+/// The revision that was sent.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct RevisionRef {
     /// Starts at 1.
     pub revision: i32,
+    /// Only if answers that were written on the page are still drafts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unsent_answers: Option<UnsentAnswersItem>,
 }
 
-impl From<i32> for RevisionRef {
-    fn from(revision: i32) -> Self {
-        Self { revision }
+/// The answers that stayed drafts, because a token publishes none. Only those count that the token's account sees on the page.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct UnsentAnswersItem {
+    pub count: usize,
+    /// The page on which their writers can send them.
+    pub url: String,
+    /// Says in plain words how many there are, who can send them, and where.
+    pub message: String,
+}
+
+impl From<UnsentAnswers> for UnsentAnswersItem {
+    fn from(UnsentAnswers { count, url, message }: UnsentAnswers) -> Self {
+        Self { count, url, message }
     }
 }
 
@@ -29,11 +43,14 @@ impl From<i32> for RevisionRef {
 pub struct MergedVersion {
     /// The design's new accepted version.
     version: i32,
+    /// Only if answers that were written on the page are still drafts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unsent_answers: Option<UnsentAnswersItem>,
 }
 
 impl From<MergeResult> for MergedVersion {
     fn from(merged: MergeResult) -> Self {
-        Self { version: merged.version }
+        Self { version: merged.version, unsent_answers: merged.unsent_answers.map(Into::into) }
     }
 }
 

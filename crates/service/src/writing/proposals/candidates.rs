@@ -1,6 +1,6 @@
 //! Finds possible reviewers.
 
-use api::proposals::answers::CandidateList;
+use api::proposals::answers::{CandidateList, RevisionRef};
 use api::proposals::{FindCandidates, ListCandidates, SendForReview, SendToAddresses};
 use async_trait::async_trait;
 use model::account::Caller;
@@ -10,6 +10,7 @@ use model::request::{Candidate, Party};
 use model::role::Permission;
 use model::sentence::list_names;
 use model::token::Scope;
+use model::unsent_answers::Occasion;
 use render::search::fold::fold;
 
 use crate::{Handle, Result, Service};
@@ -64,10 +65,16 @@ impl Service {
 
 #[async_trait]
 impl Handle<SendToAddresses> for Service {
-    async fn handle(&self, caller: &Caller, SendToAddresses { proposal, reviewers, due, editorial, note }: SendToAddresses) -> Result<i32> {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        SendToAddresses { proposal, reviewers, due, editorial, note }: SendToAddresses,
+    ) -> Result<RevisionRef> {
         let team = self.authorize_author(caller, proposal, Scope::Agent).await?.team;
         let reviewers = self.resolve_reviewers(team, "reviewers", &reviewers).await?;
-        self.handle(caller, SendForReview { proposal, reviewers, due, editorial, note, sections: Vec::new(), answers: None }).await
+        let unsent = self.find_unsent_answers(&mut *self.db.acquire().await?, caller, proposal, Occasion::Send).await?;
+        let request = SendForReview { proposal, reviewers, due, editorial, note, sections: Vec::new(), answers: None };
+        Ok(RevisionRef { revision: self.handle(caller, request).await?, unsent_answers: unsent.map(Into::into) })
     }
 }
 
