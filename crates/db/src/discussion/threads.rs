@@ -12,11 +12,13 @@ use time::{Date, OffsetDateTime};
 use crate::Writer;
 
 mod dismissals;
+mod endings;
 mod later;
 mod list;
 mod turns;
 
 pub use dismissals::{dismiss, end_dismissal, end_dismissals, lapse_dismissals};
+pub use endings::load_point_facts;
 pub use later::{LaterRow, list_after, move_to_proposal};
 pub use list::{count_open, filter_orphaned, list_by_ids, list_by_proposal};
 pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};

@@ -3,6 +3,7 @@
 mod choice;
 mod choices;
 mod drafts;
+mod ending;
 mod place;
 mod point;
 mod turn;
@@ -10,6 +11,7 @@ mod turn;
 pub use choice::{CarriedChange, ChangeChoice, ChangeName, EmptyAnswer, OfferedChange, Positions};
 pub use choices::{Choices, KeptChoice};
 pub use drafts::describe_drafts;
+pub use ending::{Conclusion, Ending, PointFacts, Statement};
 pub use place::{Blocks, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};
 use serde::{Deserialize, Serialize};

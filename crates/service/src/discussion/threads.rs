@@ -19,6 +19,7 @@ mod conclude;
 mod context;
 pub(crate) mod drafts;
 mod edit;
+pub(crate) mod endings;
 mod late_drafts;
 pub(crate) mod list;
 pub(crate) mod locate;
