@@ -144,14 +144,15 @@ fn risk(RiskItem { words, by, at, retired, .. }: &RiskItem, detail: Detail) -> S
     detail.said(&format!("Accepted on {}{by}", at.date()), words) + &retired.as_ref().map_or_default(end)
 }
 
-fn follow_up(FollowUpItem { words, person, due, overdue, paused, done, .. }: &FollowUpItem, detail: Detail) -> String {
+fn follow_up(FollowUpItem { words, person, due, overdue, paused, done, answer, answered_by, .. }: &FollowUpItem, detail: Detail) -> String {
     let state = match (done, overdue) {
         (true, _) => "done",
         _ if *paused => "paused",
         (false, true) => "overdue",
         (false, false) => "open",
     };
-    detail.said(&format!("{}, by {due}, {state}", person.as_ref().map_or("Nobody yet", |person| &person.name)), words)
+    let answer = answered_by.as_ref().zip(answer.as_ref()).map_or_default(|(by, answer)| format!(" · Answered by {}: {answer}", by.name));
+    detail.said(&format!("{}, by {due}, {state}", person.as_ref().map_or("Nobody yet", |person| &person.name)), &format!("{words}{answer}"))
 }
 
 fn amendment(design: i32, AmendmentItem { version, title, summary, by, at, .. }: &AmendmentItem, detail: Detail) -> String {

@@ -6,3 +6,4 @@ pub mod lines;
 pub mod plain;
 pub mod rich_text;
 pub mod search;
+pub mod tasks;

@@ -48,6 +48,7 @@ pub use drawings::{architectures, decision_chart};
 pub use extracts::first_sentence::first_sentence;
 pub use extracts::lines::{Line, LineKind, plain_lines};
 pub use extracts::plain::strip_markup;
+pub use extracts::tasks::{Task, open_tasks};
 pub use extracts::{csv, rich_text, search};
 pub use hidden::invisible::{InvisibleRun, invisible_runs};
 pub use html::escape;

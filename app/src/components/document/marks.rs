@@ -27,7 +27,7 @@ fn plain_mark<'a>(id: ThreadId, anchor: &'a Anchor, kind: &'static str) -> Threa
         Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
         Anchor::Whole | Anchor::Detached => (0, 0, "", ""),
     };
-    ThreadMark { id, from, to, old: None, start, end, kind, resolved: false, suggestion: None }
+    ThreadMark { id, from, to, old: None, start, end, kind, resolved: false, suggestion: None, answer: None }
 }
 
 fn to_mark<'a>(thread: &'a Thread, place: Option<&'a ThreadPlace>) -> Option<ThreadMark<'a>> {
@@ -54,7 +54,7 @@ fn to_failed_mark(failed: &Outgoing, shown: ThreadedText, texts: ShownTexts) -> 
         place => ("", "", matches!(place, ThreadTarget::Frozen { .. }).then_some(on.range)),
     };
     let ((from, to), id, kind) = (old.map_or(on.range, |(from, _)| (from, from)), failed.thread(), kind.as_str());
-    on.fits(texts).then_some(ThreadMark { id, from, to, old, start, end, kind, resolved: false, suggestion: None })
+    on.fits(texts).then_some(ThreadMark { id, from, to, old, start, end, kind, resolved: false, suggestion: None, answer: None })
 }
 
 /// Returns the marks for a text as JSON. An effect that calls this runs again when they change.

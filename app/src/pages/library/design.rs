@@ -2,6 +2,7 @@
 
 mod accepted;
 mod actions;
+mod answer_dialog;
 mod architecture;
 mod backlinks;
 mod bar;

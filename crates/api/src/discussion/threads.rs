@@ -195,7 +195,8 @@ operations! {
         /// Markdown, at most 20,000 characters. It can be empty with `done`.
         #[serde(default)]
         body: String,
-        /// `done` or `wont_do` answers the point. The thread stays open for the person who raised it.
+        /// `done` or `wont_do` answers the point. The thread stays open for the person who raised it. After the merge, `done` answers a
+        /// follow-up and ticks it off.
         #[serde(default)]
         #[schema(value_type = Option<enums::ReplyOutcomes>, inline)]
         outcome: Option<Outcome>,

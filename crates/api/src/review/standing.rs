@@ -118,6 +118,9 @@ operations! {
     /// Lists the members who can take a follow-up, by name. Role: editor.
     ListFollowUpPeople { thread: ThreadId } -> Vec<model::account::Person>, rpc: "/rpc/threads/follow_up_people", continue_as: true;
 
+    /// Finishes a follow-up of the accepted text with words, which are posted as a Done. Role: commenter. Conflicts: `no-follow-up`.
+    AnswerFollowUp { thread: ThreadId, body: String } -> (), rpc: "/rpc/threads/answer_follow_up", continue_as: true, limit: LongForm;
+
     /// Gives an open follow-up another person or date. Role: editor. Conflicts: `no-follow-up`, `resolved`.
     #[derive(ToSchema)]
     #[schema(as = FollowUpChange, description = "A follow-up's person and date.")]

@@ -1,6 +1,6 @@
 //! Proposals: reading, sending for review, holding, merging, closing.
 
-use model::decision::{MergeChoices, ThreadOutcome};
+use model::decision::{MergeChoices, TaskFollowUp, ThreadOutcome};
 use model::diff::{Comparison, DiffMode};
 use model::ids::{CommentId, ProposalId, RiskId};
 use model::outline::OutlineEntry;
@@ -154,6 +154,14 @@ operations! {
         /// The new version is built too, so the design is `implemented`. Otherwise it is `accepted`, also if it was `implemented` before.
         #[serde(default)]
         built: bool,
+        /// The revision's unticked tasks (`- [ ]`) that become follow-ups. The text does not change.
+        #[serde(default)]
+        #[schema(value_type = Vec<outcomes::FollowedTask>)]
+        tasks: Vec<TaskFollowUp>,
+        /// The design's re-check date, in the team's time zone. An empty text removes the date. Without this field, the date stays.
+        #[serde(default)]
+        #[schema(example = "2099-01-31")]
+        review_by: Option<String>,
         /// The shared answers that the page has listed. Only these are published. Conflicts: `answers-changed`.
         #[serde(default)]
         #[schema(ignore, value_type = Option<Vec<Uuid>>)]
@@ -183,6 +191,9 @@ operations! {
         retire: Vec<RiskId>,
         #[serde(default)]
         built: bool,
+        #[serde(default)]
+        tasks: Vec<TaskFollowUp>,
+        review_by: Option<String>,
         answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
 
@@ -292,16 +303,16 @@ impl MergeProposal {
 impl MergeRevisionOnly {
     /// Like [`MergeProposal::new`].
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        let (summary, outcomes, risks, current_summary, retire, built, answers) = Default::default();
-        Self { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers }
+        let (summary, outcomes, risks, current_summary, retire, built, tasks, review_by, answers) = Default::default();
+        Self { proposal, revision, summary, outcomes, risks, current_summary, retire, built, tasks, review_by, answers }
     }
 }
 
 impl From<MergeRevisionOnly> for MergeProposal {
-    fn from(
-        MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers }: MergeRevisionOnly,
-    ) -> Self {
-        Self { proposal, revision, summary, outcomes, risks, still_holds: false, current_summary, retire, built, answers }
+    fn from(request: MergeRevisionOnly) -> Self {
+        let MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, tasks, review_by, answers } =
+            request;
+        Self { proposal, revision, summary, outcomes, risks, still_holds: false, current_summary, retire, built, tasks, review_by, answers }
     }
 }
 

@@ -115,6 +115,11 @@ impl ThreadRow {
         TurnState { resolved: self.resolved.is_some(), answered: self.answered.is_some(), by: self.by.id, assignee }
     }
 
+    /// Returns whether it is a follow-up whose proposal is merged.
+    pub fn is_accepted_follow_up(&self) -> bool {
+        self.proposal.is_none() && self.due.is_some()
+    }
+
     /// Returns whether the thread is about the whole document.
     pub fn is_about_whole(&self) -> bool {
         self.range.is_none() && self.passage.quote.is_empty()

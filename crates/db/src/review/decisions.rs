@@ -29,7 +29,8 @@ pub use corrections::{correct_merge_summary, correct_summaries, find_merge_summa
 pub use disagreements::{DisputedDecision, StoredDisagreement, StoredOverride, list_disputed};
 pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
 pub use follow_ups::{
-    NewFollowUp, cancel_follow_ups, find_follow_up, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
+    NewFollowUp, cancel_follow_ups, find_follow_up, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_up_answers,
+    list_follow_ups, save_follow_up,
 };
 pub use leading::{DecisionBrief, find_refusal, find_state_reason, list_approvers, list_briefs, list_people};
 pub use resolved_threads::save_resolved_threads;

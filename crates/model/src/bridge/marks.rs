@@ -26,6 +26,10 @@ pub struct ThreadMark<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub suggestion: Option<MarkSuggestion<'a>>,
+    /// The answer to the passage's follow-up, which the reader shows under a task if the margin has no room.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub answer: Option<String>,
 }
 
 /// A thread's suggestion, which the editor shows inline.

@@ -254,10 +254,25 @@ impl Recheck {
         self.days_left <= RECHECK_NOTICE_DAYS
     }
 
+    fn say_day(&self) -> String {
+        let today = |date| date - Duration::days(self.days_left.into());
+        parse_stored_date(&self.by).map_or_else(|| self.by.clone(), |date| say_day(date, today(date)))
+    }
+
+    /// Returns "Mira looks again on 1 April · 1 follow-up", for a date that is not near.
+    pub fn outlook(&self, owner: &Person, open_follow_ups: usize) -> String {
+        let who = if owner.id.is_some() { &owner.name } else { "An admin" };
+        let follow_ups = match open_follow_ups {
+            0 => String::new(),
+            1 => " · 1 follow-up".to_owned(),
+            count => format!(" · {count} follow-ups"),
+        };
+        format!("{who} looks again on {}{follow_ups}", self.say_day())
+    }
+
     /// Returns when it is due, and what that means for code.
     pub fn sentence(&self) -> String {
-        let today = |date| date - Duration::days(self.days_left.into());
-        let day = parse_stored_date(&self.by).map_or_else(|| self.by.clone(), |date| say_day(date, today(date)));
+        let day = self.say_day();
         let on = if self.days_left.abs() > 1 { "on " } else { "" };
         if self.days_left < 0 {
             format!("The re-check was due {on}{day}, so code that needs this design waits.")

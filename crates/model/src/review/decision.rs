@@ -5,6 +5,7 @@ mod decisions;
 mod disagreement;
 mod leading;
 mod outcome;
+mod task;
 
 pub use correction::{Correction, corrections_of};
 pub use decisions::{Amendment, Decisions, FirstDecision, Lead, Retirement, Risk, Summary};
@@ -12,6 +13,7 @@ pub use disagreement::Disagreement;
 pub use leading::{FollowUp, Refusal};
 pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
+pub use task::TaskFollowUp;
 use time::OffsetDateTime;
 
 use super::gate::Gate;
@@ -200,6 +202,13 @@ pub struct Exchange {
 pub struct CommentExcerpt {
     pub by: Person,
     pub body: String,
+}
+
+impl CommentExcerpt {
+    /// Returns "Mira: Yes, Compliance asks for seven."
+    pub fn signed(&self) -> String {
+        format!("{}: {}", self.by.signature(), self.body)
+    }
 }
 
 #[cfg(test)]

@@ -20,6 +20,7 @@ mod context;
 pub(crate) mod drafts;
 mod edit;
 pub(crate) mod endings;
+mod follow_up_answers;
 mod late_drafts;
 pub(crate) mod list;
 pub(crate) mod locate;

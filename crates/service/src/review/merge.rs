@@ -8,6 +8,7 @@
 //! The new version is the previous version plus one Yjs update. The job hands that update to the room of each other open proposal, which
 //! merges the three texts with `render::merge` and commits the result as `reconcile.rs` in `rooms` describes.
 
+use api::input::parse_date;
 use api::proposals::{MergeProposal, MergeRevisionOnly};
 use async_trait::async_trait;
 use bus::Hint;
@@ -53,6 +54,8 @@ mod objections;
 mod outcomes;
 mod record;
 mod revision_only;
+mod task_threads;
+mod tasks;
 mod threads;
 
 /// A merge that has passed the gate.
@@ -87,22 +90,12 @@ enum OnLaterEdits {
 
 impl Service {
     async fn merge(&self, caller: &Caller, request: MergeProposal, on_later_edits: OnLaterEdits) -> Result<MergeResult> {
-        let MergeProposal {
-            proposal,
-            revision,
-            summary,
-            outcomes: given,
-            risks,
-            still_holds,
-            current_summary,
-            retire: ended,
-            built,
-            answers,
-        } = request;
+        let MergeProposal { proposal, revision, outcomes: ref given, ref answers, .. } = request;
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
-        let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
-        let added = outcomes::added_risks(&risks)?;
-        let ended = self.find_ended_risks(proposal, &ended, summary).await?;
+        let summary = text_fields::limited("summary", &request.summary, MAX_SUMMARY)?;
+        let added = outcomes::added_risks(&request.risks)?;
+        let review_by = request.review_by.as_deref().map(|day| parse_date("review_by", day)).transpose()?;
+        let ended = self.find_ended_risks(proposal, &request.retire, summary).await?;
         let (mut change, mut context) = self.change_proposal_state(grant, proposal).await?;
         let newest = judge::require_newest_in_review(&mut change.tx, &context, revision).await?;
         let (mut document, mut later) = (log::load(&mut change.tx, proposal).await?.document, None);
@@ -127,13 +120,17 @@ impl Service {
         let unsent_answers = self.find_unsent_answers(&mut change.tx, caller, proposal, Occasion::Merge).await?;
         publish_shared(&mut change, &merge.context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
         let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
-        outcomes::reopen_unsettled(&mut change, proposal, &conclusions, &given).await?;
+        outcomes::reopen_unsettled(&mut change, proposal, &conclusions, given).await?;
         let agreed = db::decisions::list_agreed_follow_ups(&mut *change.tx, proposal).await?;
-        let open = threads::move_to_accepted(&mut change, &merge, document, state).await?;
-        let decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), &given).await?;
+        let mut open = threads::move_to_accepted(&mut change, &merge, document, state.clone()).await?;
+        let mut decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), given).await?;
+        task_threads::start(&mut change, &merge, state, &request.tasks, (&mut open, &mut decided)).await?;
         record::decision(&mut change, &merge, summary, &open, &[decided.clone(), added].concat()).await?;
-        finish(&mut change, &merge, built).await?;
-        confirm_or_rewrite(&mut change, (merge.context.design, merge.version), still_holds, &current_summary).await?;
+        finish(&mut change, &merge, request.built).await?;
+        if let Some(date) = review_by {
+            change.set_recheck_at_merge(merge.context.design, date).await?;
+        }
+        confirm_or_rewrite(&mut change, (merge.context.design, merge.version), request.still_holds, &request.current_summary).await?;
         for risk in &ended {
             retire(&mut change, merge.context.design, risk, &truncate_quote(summary, MAX_WORDS - 1)).await?;
         }

@@ -92,6 +92,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
         thread: scene.id("threads").await, person: None, due: Some(time::macros::date!(2099-02-01))
     },
         after scene.follow_up();
+    answer_follow_up: api::standing::AnswerFollowUp { thread: scene.id("threads").await, body: "Yes.".into() },
+        after scene.merged_with_follow_up();
     retire_risk: api::standing::RetireRisk { team: SLUG.into(), number: 1, risk: scene.id("threads").await, reason: "Fixed.".into() },
         after scene.merged_with_risk();
     set_design_policy: SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(Policy::default()) };

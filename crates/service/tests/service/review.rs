@@ -22,3 +22,4 @@ mod reviews;
 mod revisions;
 mod send_advice;
 mod standing;
+mod tasks;

@@ -238,6 +238,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::standing::ConfirmDesign>(),
     Entry::of::<api::standing::ListFollowUpPeople>(),
     Entry::of::<api::standing::ChangeFollowUp>(),
+    Entry::of::<api::standing::AnswerFollowUp>(),
     Entry::of::<api::suggestions::AcceptAllSuggestions>(),
     Entry::of::<api::suggestions::AcceptSuggestion>(),
     Entry::of::<api::suggestions::MoveSuggestionToDrafts>(),

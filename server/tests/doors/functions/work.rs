@@ -72,6 +72,7 @@ fn designs_read() -> Vec<Row> {
         function("designs/report_difference", Write, "invalid why", |ids| form(&[("team", &ids.slug), ("number", "2"), ("why", "")])),
         function("designs/confirm", Write, "conflict base-moved", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "9")])),
         function("threads/follow_up_people", Write, "shows ada", |ids| form(&[("thread", &ids.thread)])),
+        function("threads/answer_follow_up", Discuss, "conflict no-follow-up", |ids| form(&[("thread", &ids.thread), ("body", "Yes.")])),
         function("threads/change_follow_up", Write, "conflict no-follow-up", |ids| form(&[("thread", &ids.thread)])),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
         function("architectures/accepted", Read, "shows picture", |ids| Body::Json(json!({ "team": ids.slug, "number": 2, "query": {} }))),

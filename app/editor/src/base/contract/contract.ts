@@ -40,7 +40,7 @@ export type LiveThread = Pick<Rust.ThreadMark, "id" | "start" | "end" | "kind" |
 export type LiveSuggestion = Optional<Rust.MarkSuggestion, "outdated">;
 
 /** A thread's passage as the reader gets it: UTF-16 offsets in the Markdown source. */
-export type ReadThread = Pick<Rust.ThreadMark, "id" | "from" | "to" | "old" | "kind" | "resolved">;
+export type ReadThread = Pick<Rust.ThreadMark, "id" | "from" | "to" | "old" | "kind" | "resolved" | "answer">;
 
 export type SelectedPassage = Rust.RawSelection;
 

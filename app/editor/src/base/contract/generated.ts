@@ -1729,6 +1729,8 @@ export type ThreadMark = {
   kind: string;
   resolved: boolean;
   suggestion?: MarkSuggestion;
+  /** The answer to the passage's follow-up, which the reader shows under a task if the margin has no room. */
+  answer?: string;
 };
 
 /** What a new thread is attached to. `to` is exclusive. */

@@ -6,6 +6,7 @@ import { foldOver, startOf, topOfRange } from "../text/geometry.ts";
 import { PART, partAt, revealPart } from "../text/parts.ts";
 import { PassageLinks } from "./passage-links.ts";
 import { blockOf, locate, type ShownPassage } from "./passages.ts";
+import { showTaskAnswers } from "./task-answers.ts";
 import type { TextSource } from "../text/text-source.ts";
 
 export class ThreadHighlights {
@@ -40,6 +41,7 @@ export class ThreadHighlights {
       paint(look, passages.flatMap(({ thread, painted }) => (lookOf(thread) === look ? painted : [])));
     }
     this.#links.set(passages);
+    showTaskAnswers(this.#root, passages);
     this.setActive(this.#active);
   }
 

@@ -19,7 +19,7 @@ use model::sentence::list_names;
 
 use self::end::end_view;
 use self::follow_ups::follow_up_list;
-use self::progress::{built_line, recheck_question};
+use self::progress::{built_line, recheck_line, recheck_question};
 use self::retire_dialog::RetireDialog;
 use self::risks::{Risks, risk_list};
 use self::summary::{SummaryDialog, current_summary, newest_amendment};
@@ -61,7 +61,7 @@ pub(super) fn DecisionCard(
     };
     let (version, earlier) = (standing.version, standing.words.as_ref().map_or_default(|words| words.text.clone()));
     let correction_dialog = steps.correct.map(|open| view! { <CorrectionDialog open team=team.clone() number version earlier changed/> });
-    let progress = (built_line(standing, steps), recheck_question(standing, steps, proposing));
+    let progress = (built_line(standing, steps), recheck_line(standing, facts), recheck_question(standing, steps, proposing));
     let amendments = (!decisions.amendments.is_empty()).then(|| amendment_list(&team, number, &decisions));
     let class = if standing.notice().is_some() { "decision-card over" } else { "decision-card" };
     let Decisions { risks, follow_ups, can_tick, can_retire, .. } = decisions;

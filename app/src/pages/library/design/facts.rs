@@ -59,7 +59,7 @@ impl Facts {
         let unticked = |decisions: &Decisions| {
             let mut decisions = decisions.clone();
             decisions.risks.iter_mut().for_each(|risk| risk.retired = None);
-            decisions.follow_ups.iter_mut().for_each(|one| (one.done, one.overdue, one.paused) = (false, false, false));
+            decisions.follow_ups.iter_mut().for_each(|one| (one.done, one.overdue, one.paused, one.answer) = Default::default());
             decisions
         };
         self.stands_as(other) && unticked(&self.decisions) == unticked(&other.decisions)
@@ -102,6 +102,11 @@ impl LiveFacts {
             }
         };
         set_timeout(refetch, DELAY);
+    }
+
+    /// Loads them at once, for a change of the user's own.
+    pub fn refetch(self) {
+        self.0.refetch();
     }
 
     /// Takes no more news, because the whole page is about to be loaded again.

@@ -1,10 +1,15 @@
-//! The merge dialog: who approved, what was decided, and what becomes of the points.
+//! The merge dialog: who approved, what was decided, what stays open, and when to look again.
 
 mod built;
+mod disagreements;
+mod follow_up_fields;
+mod plans;
 mod point_row;
 mod points;
+mod recheck;
 mod shown_revision;
 mod sorting;
+mod tasks;
 mod text_changed;
 
 use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
@@ -24,9 +29,13 @@ use model::proposal::{MergeResult, ProposalPage};
 use model::sentence::list_names;
 
 use self::built::{BUILT, BuiltQuestion};
+use self::disagreements::disagreement_list;
+use self::plans::Plans;
 use self::points::MergePoints;
+use self::recheck::RecheckField;
 use self::shown_revision::{NewerRevisionNotice, ShownRevision, reveal_notice};
 use self::sorting::Sorting;
+use self::tasks::MergeTasks;
 use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
@@ -48,6 +57,7 @@ struct MergeForm {
     /// The answer to "Is this amendment built too?".
     built: RwSignal<Option<&'static str>>,
     sorting: Sorting,
+    plans: Plans,
     merge: Call<MergeProposal>,
     apart: Call<MergeRevisionOnly>,
 }
@@ -66,6 +76,7 @@ impl MergeForm {
             today,
             built: RwSignal::new(None),
             sorting,
+            plans: Plans::new(ctx.margin.proposal, sorting.offered),
             merge: Call::new(),
             apart: Call::new(),
         };
@@ -112,7 +123,10 @@ impl MergeForm {
         };
         let (retire, answers) = (self.sorting.retired.get(), Some(listed_answers(&ctx.margin)));
         let built = self.built.get() == Some(BUILT);
-        let request = MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, answers };
+        let tasks = self.plans.follow_ups();
+        let review_by = self.plans.review_by();
+        let request =
+            MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, built, tasks, review_by, answers };
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
             self.apart.send(&request);
         } else if is_blocked {
@@ -168,7 +182,9 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <Show when=move || loaded.with(Option::is_none) && fetch_error.with(Option::is_none)><Skeleton/></Show>
                 <Show when=move || !is_first.get() && loaded.with(Option::is_some)><SummaryQuestion answer=form.today/></Show>
                 <Show when=move || loaded.with(|choices| choices.as_ref().is_some_and(|choices| choices.asks_built))><BuiltQuestion chosen=form.built/></Show>
+                {move || loaded.with(|choices| disagreement_list(&choices.as_ref()?.disagreements))}
                 <MergePoints sorting=form.sorting/>
+                <Show when=move || loaded.with(Option::is_some)><MergeTasks plans=form.plans/> <RecheckField plans=form.plans/></Show>
                 <UnsentAnswers with_private=false except=moving/>
                 <FailedActsWarning/>
                 <CallError of=fetch_error/>
@@ -237,7 +253,7 @@ fn say_missing(awaited: &[Person]) -> Option<String> {
 }
 
 /// Returns the callback that opens the design after a merge.
-fn open_design(&MergeForm { summary, today, sorting, .. }: &MergeForm) -> Callback<MergeResult> {
+fn open_design(&MergeForm { summary, today, sorting, plans, .. }: &MergeForm) -> Callback<MergeResult> {
     let (ctx, open, toasts) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, expect_context::<Toasts>());
     let navigate = use_navigate();
     Effect::new(move || {
@@ -250,6 +266,7 @@ fn open_design(&MergeForm { summary, today, sorting, .. }: &MergeForm) -> Callba
         summary.discard();
         today.discard();
         sorting.discard();
+        plans.discard();
         open.set(false);
         ctx.refresh();
         if rest.is_some() {

@@ -263,11 +263,15 @@ pub struct FollowUpItem {
     #[serde(default)]
     pub paused: bool,
     pub done: bool,
+    /// The start of what it was finished with, as plain text. Null while it is open, and if it was only ticked off.
+    pub answer: Option<String>,
+    pub answered_by: Option<PersonRef>,
 }
 
 impl From<FollowUp> for FollowUpItem {
-    fn from(FollowUp { thread, words, person, due, overdue, paused, done, .. }: FollowUp) -> Self {
-        Self { thread: thread.0, words, person: person.map(PersonRef::from), due, overdue, paused, done }
+    fn from(FollowUp { thread, words, person, due, overdue, paused, done, answer, .. }: FollowUp) -> Self {
+        let (answer, answered_by) = answer.map(|answer| (answer.body, PersonRef::from(answer.by))).unzip();
+        Self { thread: thread.0, words, person: person.map(PersonRef::from), due, overdue, paused, done, answer, answered_by }
     }
 }
 

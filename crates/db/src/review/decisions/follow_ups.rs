@@ -1,7 +1,7 @@
 //! Follow-ups: assigned threads with a date.
 
 use model::account::Person;
-use model::decision::{Fate, FollowUp, ThreadOutcome};
+use model::decision::{CommentExcerpt, Fate, FollowUp, ThreadOutcome};
 use model::ids::{AccountId, DesignId, ProposalId, ThreadId};
 use sqlx::PgExecutor;
 use time::{Date, OffsetDateTime};
@@ -104,6 +104,7 @@ pub async fn list_assignable(db: impl PgExecutor<'_>, proposal: ProposalId, limi
 }
 
 /// Lists the accepted text's follow-ups, earliest date first; with a `version`, only its own and the open ones. Their words can be empty.
+/// [`list_follow_up_answers`] has their answers.
 pub async fn list_follow_ups(
     db: impl PgExecutor<'_>,
     design: DesignId,
@@ -143,6 +144,32 @@ pub async fn list_follow_ups(
         overdue: row.past && !row.done && !row.has_ended,
         paused: row.has_ended && !row.done,
         done: row.done,
+        answer: None,
     });
     Ok(follow_ups.collect())
+}
+
+/// Returns the newest answer of each of these threads that is a finished follow-up: a Done with words, from after the merge.
+pub async fn list_follow_up_answers(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<(ThreadId, CommentExcerpt)>> {
+    let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
+    let rows = sqlx::query!(
+        r#"
+        select distinct on (threads.id) threads.id as "thread!", left(comments.body, 1000) as "body!", comments.via as "via?",
+            accounts.id as "by?", accounts.name as "by_name?"
+        from threads
+        join proposals on proposals.id = threads.origin
+        join versions on versions.design = proposals.design and versions.number = proposals.merged_version
+        join comments on comments.thread = threads.id and comments.created_at > versions.created_at
+        left join accounts on accounts.id = comments.author
+        where threads.id = any($1) and threads.due is not null and threads.resolved_at is not null
+            and comments.outcome = 'done' and comments.body <> ''
+        order by threads.id, comments.created_at desc, comments.id desc
+        "#,
+        &ids,
+    )
+    .fetch_all(db)
+    .await?;
+    let answers =
+        rows.into_iter().map(|row| (ThreadId(row.thread), CommentExcerpt { by: person(row.by, row.by_name).via(row.via), body: row.body }));
+    Ok(answers.collect())
 }

@@ -52,6 +52,14 @@ fn an_amendment_does_not_erase_what_was_built() {
 }
 
 #[test]
+fn a_distant_recheck_says_who_looks_again_and_what_is_open() {
+    let recheck = Recheck { by: "2027-04-01".into(), days_left: 81 };
+    let mira = Person { id: Some(crate::ids::AccountId(uuid::Uuid::nil())), name: "Mira".into(), via: None };
+    assert_eq!(recheck.outlook(&mira, 1), "Mira looks again on 1 April · 1 follow-up");
+    assert_eq!(recheck.outlook(&Person { id: None, ..mira }, 0), "An admin looks again on 1 April");
+}
+
+#[test]
 fn a_recheck_names_its_day_as_people_would() {
     let said = [3, 1, -1, -9].map(|days_left| Recheck { by: "2027-01-08".into(), days_left }.sentence());
     let starts = [

@@ -22,6 +22,8 @@ pub struct FollowUp {
     /// Whether it is not done and its design has ended. It is then never overdue.
     pub paused: bool,
     pub done: bool,
+    /// What it was finished with, as plain text. `None` while it is open, and if it was only ticked off.
+    pub answer: Option<super::CommentExcerpt>,
 }
 
 /// A proposal that was closed with a "no".

@@ -79,6 +79,12 @@ pub struct MergeChoices {
     pub moving: Vec<ThreadId>,
     /// Why the revision cannot be merged without the later edits.
     pub needs_later_edits: Option<String>,
+    /// Those that the decision will keep.
+    pub disagreements: Vec<super::Disagreement>,
+    /// The revision's unticked tasks that have no follow-up yet, each with a person and a date in case it gets one.
+    pub tasks: Vec<super::TaskFollowUp>,
+    /// The design's re-check date, as `2027-01-31`.
+    pub review_by: Option<String>,
 }
 
 /// A point that is open before the merge, or that a meeting concluded or an author declined.

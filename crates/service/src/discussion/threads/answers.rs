@@ -75,6 +75,12 @@ impl Handle<PostReply> for Service {
         }
         let repeats = if once { Repeats::Skip } else { Repeats::Post };
         let Some(outcome) = outcome else { return self.post_reply(caller, thread, None, &body, repeats).await };
+        if outcome == Outcome::Done
+            && changes.is_empty()
+            && self.authorize_thread(caller, thread, Permission::Read).await?.1.is_accepted_follow_up()
+        {
+            return self.answer_follow_up(caller, thread, &body, repeats).await;
+        }
         let grant = self.authorize_answer(caller, thread).await?;
         if !matches!(outcome, Outcome::Done | Outcome::WontDo) {
             return Err(Error::invalid("outcome", "Choose done or wont_do."));

@@ -53,7 +53,16 @@ pub(super) async fn find_same_reply(
     if outcome.is_some() && thread.answered.is_none() {
         return Ok(None);
     }
-    let comments = db::comments::list_by_threads(&mut *change.tx, &[thread.id]).await?;
+    find_last_reply(change, thread.id, (body, outcome)).await
+}
+
+/// Returns the thread's last comment, if the caller has said the same in it.
+pub(super) async fn find_last_reply(
+    change: &mut Change,
+    thread: ThreadId,
+    (body, outcome): (&str, Option<Outcome>),
+) -> Result<Option<CommentId>> {
+    let comments = db::comments::list_by_threads(&mut *change.tx, &[thread]).await?;
     let same = comments.last().filter(|last| last.outcome == outcome && says(last, change.by.account, body));
     Ok(same.map(|comment| comment.id))
 }

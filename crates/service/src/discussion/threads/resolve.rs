@@ -105,8 +105,8 @@ pub(crate) async fn resolve_unless_follow_up(change: &mut Change, thread: Thread
     db::threads::resolve(&mut change.tx, thread, change.by.account, change.at).await
 }
 
-/// Resolves the thread of a risk that no longer applies, if it is still open.
-pub(crate) async fn resolve_retired_risk(change: &mut Change, thread: ThreadId) -> Result<()> {
+/// Resolves the thread of a retired risk or an answered follow-up, if it is still open.
+pub(crate) async fn resolve_if_open(change: &mut Change, thread: ThreadId) -> Result<()> {
     let Some(row) = db::threads::find(&mut *change.tx, thread).await?.filter(|row| row.resolved.is_none()) else { return Ok(()) };
     reject_open_suggestion(change, thread).await?;
     resolve(change, &row).await?;

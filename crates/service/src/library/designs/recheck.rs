@@ -44,6 +44,18 @@ impl Handle<ConfirmDesign> for Service {
 }
 
 impl Change {
+    /// Sets or removes the date of a design that was just merged. The same date keeps its reminders, and adds nothing to the history.
+    pub(crate) async fn set_recheck_at_merge(&mut self, design: DesignId, date: Option<Date>) -> Result<()> {
+        let not_found = || Error::not_found("design");
+        let before = db::designs::find_lifecycle(&mut *self.tx, design, self.at).await?.ok_or_else(not_found)?.review_by;
+        if before != date.map(|date| date.to_string()) {
+            let current = db::designs::lock(&mut self.tx, &[design]).await?.pop().ok_or_else(not_found)?;
+            let by = self.set_recheck(&current, date).await?;
+            self.record(design, &Event::ReviewDateSet { by });
+        }
+        Ok(())
+    }
+
     /// Returns the date as the history stores it.
     async fn set_recheck(&mut self, current: &LockedDesign, date: Option<Date>) -> Result<Option<String>> {
         let LockedDesign { id: design, number, state, .. } = *current;

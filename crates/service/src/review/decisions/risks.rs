@@ -13,7 +13,7 @@ use model::role::Permission;
 
 use super::words::FirstWords;
 use crate::change::Change;
-use crate::discussion::threads::resolve::resolve_retired_risk;
+use crate::discussion::threads::resolve::resolve_if_open;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
@@ -38,7 +38,7 @@ pub(crate) async fn retire(change: &mut Change, design: DesignId, risk: &Risk, r
         return Ok(false);
     }
     if let Some(thread) = risk.thread {
-        resolve_retired_risk(change, thread).await?;
+        resolve_if_open(change, thread).await?;
     }
     change.record(design, &Event::RiskRetired { risk: risk.id, version: risk.version, reason: reason.into() });
     Ok(true)

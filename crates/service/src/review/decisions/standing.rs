@@ -127,6 +127,11 @@ impl Service {
                 follow_up.words = words.unless(&follow_up.words, follow_up.thread);
             }
         }
+        let done: Vec<ThreadId> = follow_ups.iter().filter(|one| one.done).map(|one| one.thread).collect();
+        let mut answers = self.load_follow_up_answers(&done).await?;
+        for follow_up in &mut follow_ups {
+            follow_up.answer = answers.remove(&follow_up.thread);
+        }
         Ok(follow_ups)
     }
 }

@@ -52,17 +52,22 @@ impl Handle<GetMergeChoices> for Service {
         let design = context.design;
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
-        let is_built = self.find_standing(caller.account, design).await?.built.is_some();
+        let standing = self.find_standing(caller.account, design).await?;
+        let mut disagreements = self.list_open_disagreements(proposal).await?;
+        disagreements.retain(|one| one.thread.is_none_or(|thread| !later.contains(&thread)));
         let describes_built = describes_what_was_built(&self.db, proposal).await?;
         Ok(MergeChoices {
             points,
             people,
             summary,
             risks,
-            asks_built: is_built || describes_built,
+            asks_built: standing.built.is_some() || describes_built,
             describes_built,
             moving,
             needs_later_edits,
+            disagreements,
+            tasks: self.offer_tasks(&context, caller.account, due).await?,
+            review_by: standing.recheck.map(|recheck| recheck.by),
         })
     }
 }

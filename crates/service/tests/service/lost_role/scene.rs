@@ -120,6 +120,15 @@ impl Scene {
             .unwrap();
     }
 
+    pub async fn merged_with_follow_up(&self) {
+        self.merged_with_risk().await;
+        sqlx::query("update threads set proposal = null, assignee = $1, due = '2099-01-31', resolved_at = null, resolved_by = null")
+            .bind(self.world.bo.account.0)
+            .execute(&self.world.db)
+            .await
+            .unwrap();
+    }
+
     pub async fn merged_with_risk(&self) {
         self.world.start_thread(&self.world.bo, self.proposal, "twice", Nit).await;
         self.merged().await;

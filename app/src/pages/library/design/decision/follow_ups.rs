@@ -3,12 +3,14 @@
 use api::threads::ResolveThread;
 use leptos::prelude::*;
 use model::decision::FollowUp;
+use model::ids::ThreadId;
 use model::invisible::spell_out;
 use model::sentence::say_stored_date;
 
 use super::follow_up_dialog::FollowUpDialog;
 use super::{heading, thread_link};
 use crate::components::{Call, CallError, CallForm, Icon};
+use crate::pages::library::design::answer_dialog::answer_button;
 use crate::pages::library::design::facts::LiveFacts;
 
 /// `changed` is set if the user may give a follow-up another person or date.
@@ -57,7 +59,23 @@ fn say_when(FollowUp { due, overdue, paused, .. }: &FollowUp) -> String {
     }
 }
 
-/// Ticking it off resolves its thread.
+/// Without `tick`, it only shows whether the follow-up is done.
+fn tick_mark(thread: ThreadId, label: String, done: RwSignal<bool>, tick: Option<Call<ResolveThread>>) -> AnyView {
+    let icon = Signal::derive(move || if done.get() { "check" } else { "circle" });
+    let Some(tick) = tick else { return view! { <span class="decision-mark"><Icon name=icon/></span> }.into_any() };
+    view! {
+        <CallForm to=tick>
+            <input type="hidden" name="thread" value=thread.to_string()/>
+            <input type="hidden" name="resolved" value=move || (!done.get()).to_string()/>
+            <button class="decision-mark" role="checkbox" aria-checked=move || done.get().to_string() aria-label=label>
+                <Icon name=icon/>
+            </button>
+        </CallForm>
+    }
+    .into_any()
+}
+
+/// Ticking it off resolves its thread, and so does answering it.
 fn item(
     link: String,
     follow_up: FollowUp,
@@ -82,22 +100,15 @@ fn item(
             done.set(is_done);
         }
     });
-    let icon = Signal::derive(move || if done.get() { "check" } else { "circle" });
-    let mark = if can_tick {
-        let label = words.clone();
-        view! {
-            <CallForm to=tick>
-                <input type="hidden" name="thread" value=thread.to_string()/>
-                <input type="hidden" name="resolved" value=move || (!done.get()).to_string()/>
-                <button class="decision-mark" role="checkbox" aria-checked=move || done.get().to_string() aria-label=label>
-                    <Icon name=icon/>
-                </button>
-            </CallForm>
+    let answered = Callback::new(move |()| {
+        done.set(true);
+        if let Some(facts) = facts {
+            facts.refetch();
         }
-        .into_any()
-    } else {
-        view! { <span class="decision-mark"><Icon name=icon/></span> }.into_any()
-    };
+    });
+    let (answer, answer_dialog) = can_tick.then(|| answer_button(thread, &words, "decision-link", answered)).unzip();
+    let answer = answer.map(|button| view! { <span hidden=move || now.with(|now| now.answer.is_some())>" · " {button}</span> });
+    let mark = tick_mark(thread, words.clone(), done, can_tick.then_some(tick));
     let who = person.map_or_else(|| "Nobody".to_owned(), |person| person.name);
     let status = move || format!("{who} · {}", if done.get() { "done".to_owned() } else { now.with(say_when) });
     let is_overdue = move || now.with(|now| now.overdue);
@@ -106,10 +117,11 @@ fn item(
             {mark}
             <div>
                 <a href=link>{spell_out(&words)}</a>
-                <p class="muted">{status} <span hidden=move || done.get()>{button}</span></p>
+                {move || now.with(|now| now.answer.as_ref().map(|answer| view! { <p dir="auto">{spell_out(&answer.signed())}</p> }))}
+                <p class="muted">{status} <span hidden=move || done.get()>{button}</span> {answer}</p>
                 <CallError of=tick.value()/>
             </div>
-            {dialog}
+            {dialog} {answer_dialog}
         </li>
     }
     .into_any()

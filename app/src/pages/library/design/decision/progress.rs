@@ -1,8 +1,9 @@
-//! The lines of a decision's card that say what is built, and ask whether the design still holds.
+//! The lines of a decision's card that say what is built, when the design is looked at again, and ask whether it still holds.
 
 use leptos::prelude::*;
 use model::standing::Standing;
 
+use super::super::facts::LiveFacts;
 use super::super::propose_dialog::Proposing;
 use super::super::steps::{Steps, step_button};
 
@@ -12,6 +13,16 @@ pub(super) fn built_line(standing: &Standing, steps: Steps) -> Option<AnyView> {
         standing.say_built().filter(|_| !standing.is_built() || standing.built.as_ref().is_some_and(|built| built.when.is_some()))?;
     let button = step_button("It is built…", steps.mark_built.filter(|_| !standing.is_built()));
     Some(view! { <div class="decision-progress"><p>{built}</p> {button}</div> }.into_any())
+}
+
+/// Until the re-check is near, and its question takes this line's place.
+pub(super) fn recheck_line(standing: &Standing, facts: Option<LiveFacts>) -> Option<AnyView> {
+    let (recheck, facts) = standing.recheck.clone().filter(|recheck| !recheck.is_near()).zip(facts)?;
+    let line = move || {
+        let facts = facts.get();
+        recheck.outlook(&facts.design.owner, facts.decisions.follow_ups.iter().filter(|follow_up| !follow_up.done).count())
+    };
+    Some(view! { <div class="decision-progress"><p class="muted">{line}</p></div> }.into_any())
 }
 
 pub(super) fn recheck_question(standing: &Standing, steps: Steps, proposing: Option<Proposing>) -> Option<AnyView> {
