@@ -1,5 +1,6 @@
 //! The components that pages are built from, by feature. They use native dialogs and popovers, and work without scripts where they can.
 
+mod disagreement;
 mod document;
 mod forms;
 mod gate;
@@ -13,6 +14,7 @@ mod threads;
 mod ui;
 mod why;
 
+pub use disagreement::disagreement_view;
 pub use document::diff_view::{DiffBody, DiffView};
 pub use document::marks::served_marks;
 pub use document::mount_point::MountPoint;

@@ -206,7 +206,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(votes.filter({ hasText: 'Dan' })).not.toContainText(/counted/)
   await expect(page.getByRole('region', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
   await expect(page.getByRole('region', { name: 'Risks' })).toContainText('None.')
-  await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Dissent' })).toHaveCount(0)
 })
 
 /** Creates a design and merges its first proposal. */

@@ -1,15 +1,16 @@
 //! What holds for a design today, and the record of one merge.
 
 use api::designs::answers::ProposalItem;
-use api::designs::record::{DecisionRecord, FollowUpItem, OpenThread, VoteItem};
-use api::standing::answers::{
-    AmendmentItem, CorrectionItem, DesignStanding, FirstDecisionItem, RefusalItem, RetirementItem, RiskItem, SummaryItem,
-};
+use api::designs::record::DecisionRecord;
+use api::rest::PersonRef;
+use api::standing::answers::{AmendmentItem, DesignStanding, FirstDecisionItem, RefusalItem};
 use api::standing::brief::{EndItem, StandingItem};
+use api::standing::dissent::OverrideItem;
+use api::standing::wording::{self, Entry};
 use model::sentence::{join_with_others, truncate_quote};
 use render::strip_mentions;
 
-use super::{paragraphs, person, review, said, words};
+use super::{paragraphs, person, said, words};
 use crate::api::answers::is_open;
 use crate::name::TextName;
 use crate::overview::Overview;
@@ -30,6 +31,14 @@ impl Detail {
         if self == Self::Brief { said(lead, &truncate_quote(text, BRIEF_CHARS)) } else { said(lead, text) }
     }
 
+    fn entry(self, Entry { lead, words, more }: &Entry) -> String {
+        paragraphs([self.said(lead, words)].into_iter().chain(more.iter().map(|entry| self.entry(entry))), "")
+    }
+
+    fn entries(self, heading: &str, entries: impl IntoIterator<Item = Entry>) -> Option<String> {
+        self.list(heading, entries.into_iter().map(|entry| self.entry(&entry)))
+    }
+
     /// Returns nothing for an empty list.
     fn list(self, heading: &str, rows: impl Iterator<Item = String>) -> Option<String> {
         let mut rows: Vec<String> = rows.collect();
@@ -44,7 +53,7 @@ impl Detail {
 
 pub fn overview(overview: &Overview, detail: Detail) -> String {
     let Overview { number, standing, proposals, proposal } = overview;
-    let DesignStanding { decision, refusal, risks, follow_ups, amendments, .. } = &**standing;
+    let DesignStanding { decision, current_summary, refusal, risks, disagreements, follow_ups, amendments, .. } = &**standing;
     let (is_full, has_ended) = (detail == Detail::Full, matches!(overview.state(), "superseded" | "withdrawn"));
     let is_other = |one: &&ProposalItem| is_open(&one.state) && proposal.as_ref().is_none_or(|shown| shown.number != one.number);
     let open = |one: &ProposalItem| detail.said(&format!("D-{number}/P-{} “{}”, {}", one.number, one.title, words(&one.state)), &one.why);
@@ -55,17 +64,28 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
         format!("**The proposal**\n\n{}{why}", super::proposal(one))
     });
     let earlier_summary = standing.earlier_summary.as_ref().filter(|one| decision.as_ref().is_none_or(|first| one.version > first.version));
+    // Without a current summary, the newest amendment leads, as on the design's page.
+    let (leading, amendments) = amendments.split_at(if current_summary.is_none() { amendments.len().min(1) } else { 0 });
+    let (current, is_amended) = (if has_ended { "Last summary, as of" } else { "Current summary, as of" }, !standing.amendments.is_empty());
+    let disagreements = |is_retired: bool| disagreements.iter().rev().filter(move |one| one.retired.is_some() == is_retired);
+    let risks = |is_retired: bool| risks.iter().rev().filter(move |one| one.retired.is_some() == is_retired);
     let parts = [
         Some(state(overview, detail)),
         progress(&standing.standing),
-        standing.current_summary.as_ref().map(|one| summarised(if has_ended { "Last summary" } else { "Current summary" }, one, detail)),
-        decision.as_ref().map(|decision| first_decision(decision, detail)),
-        earlier_summary.map(|one| summarised("Earlier summary", one, detail)),
+        current_summary.as_ref().map(|one| detail.entry(&wording::later_summary(current, one))),
+        detail.entries("Newest amendment. Nobody has said what holds as a whole since", leading.iter().map(|one| amendment(*number, one))),
+        earlier_summary.map(|one| detail.entry(&wording::later_summary("Earlier summary, which may no longer hold, as of", one))),
+        decision.as_ref().map(|decision| detail.entry(&first_decision(decision, is_amended))),
         refusal.as_ref().map(|refusal| refused(refusal, detail)),
-        detail.list("Risks", risks.iter().rev().filter(|one| one.retired.is_none()).map(|one| risk(one, detail))),
-        detail.list("Retired risks", risks.iter().rev().filter(|one| is_full && one.retired.is_some()).map(|one| risk(one, detail))),
-        detail.list("Follow-ups", follow_ups.iter().filter(|one| is_full || !one.done).map(|one| follow_up(one, detail))),
-        detail.list("Amendments, newest first", amendments.iter().map(|one| amendment(*number, one, detail))),
+        detail.entries("Disagreements", disagreements(false).map(wording::disagreement)),
+        detail.entries("Retired disagreements", disagreements(true).filter(|_| is_full).map(wording::disagreement)),
+        detail.entries("Risks", risks(false).map(wording::risk)),
+        detail.entries("Retired risks", risks(true).filter(|_| is_full).map(wording::risk)),
+        detail.entries("Follow-ups", follow_ups.iter().filter(|one| is_full || !one.done).map(wording::follow_up)),
+        detail.entries(
+            if leading.is_empty() { "Amendments, newest first" } else { "Earlier amendments, newest first" },
+            amendments.iter().map(|one| amendment(*number, one)),
+        ),
         detail.list(if has_ended { "Paused proposals" } else { "Open proposals" }, proposals.iter().filter(is_other).map(open)),
         proposal,
         decision.as_ref().filter(|_| is_full).map(|decision| where_to_read_on(*number, decision)),
@@ -77,7 +97,7 @@ fn where_to_read_on(design: i32, decision: &FirstDecisionItem) -> String {
     if decision.imported {
         "It was decided elsewhere, so read its text for what was decided and why.".into()
     } else {
-        format!("For the reviews behind a merge, name its version, as in D-{design}@v1.")
+        format!("For the reviews behind a merge, name its version, as in D-{design}@v{}.", decision.version)
     }
 }
 
@@ -119,44 +139,33 @@ fn progress(StandingItem { version, end, built, review_by, overdue, .. }: &Stand
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-fn first_decision(FirstDecisionItem { summary, approvers, imported, at, .. }: &FirstDecisionItem, detail: Detail) -> String {
-    let lead = match (imported, approvers.is_empty()) {
+fn first_decision(first: &FirstDecisionItem, is_amended: bool) -> Entry {
+    let FirstDecisionItem { summary, credit, approvers, awaited, overrides, imported, at, .. } = first;
+    let lead = match (imported, is_amended) {
         (true, _) => format!("Imported as accepted on {}, without votes", at.date()),
-        (false, true) => format!("Decided on {}", at.date()),
-        (false, false) => format!("Decided on {}, approved by {}", at.date(), join_with_others(approvers.clone(), 0)),
+        (false, true) => format!("First decided on {}", at.date()),
+        (false, false) => format!("Decided on {}", at.date()),
     };
-    detail.said(&lead, summary)
+    let mark = if is_amended { ". It is older than the amendments, and may no longer hold" } else { "" };
+    let summary = wording::summary(credit, summary).map(|entry| Entry { lead: format!("{}{mark}", entry.lead), ..entry });
+    merged(&lead, approvers, awaited, overrides).with(summary)
 }
 
-fn summarised(label: &str, SummaryItem { words, version, by, at, .. }: &SummaryItem, detail: Detail) -> String {
-    detail.said(&format!("{label}, as of version {version} on {}, written by {by}. No approval covers it", at.date()), words)
+fn amendment(design: i32, amendment: &AmendmentItem) -> Entry {
+    let AmendmentItem { version, title, summary, credit, approvers, awaited, overrides, by, at, .. } = amendment;
+    let lead = format!("D-{design}@v{version} “{title}”, by {by} on {}", at.date());
+    merged(&lead, approvers, awaited, overrides).with(wording::summary(credit, summary))
+}
+
+/// Says how a merge passed the gate. No words stand under the approvers' names, because they wrote none of them.
+fn merged(lead: &str, approvers: &[String], awaited: &[PersonRef], overrides: &[OverrideItem]) -> Entry {
+    let approved = if approvers.is_empty() { String::new() } else { format!(", approved by {}", join_with_others(approvers.to_vec(), 0)) };
+    Entry::new(format!("{lead}{approved}"), "").with(wording::awaited(awaited)).with(overrides.iter().map(wording::overridden))
 }
 
 fn refused(RefusalItem { closed_as, reason, by, imported, at, .. }: &RefusalItem, detail: Detail) -> String {
     let how = if *imported { format!("Imported as {closed_as}") } else { format!("{by} {closed_as} it") };
     detail.said(&format!("{how} on {}", at.date()), reason)
-}
-
-fn risk(RiskItem { words, by, at, retired, .. }: &RiskItem, detail: Detail) -> String {
-    let by = if by.is_empty() { String::new() } else { format!(", raised by {by}") };
-    let end =
-        |RetirementItem { by, reason, at }: &RetirementItem| format!("\n\n{}", said(&format!("{by} retired it on {}", at.date()), reason));
-    detail.said(&format!("Accepted on {}{by}", at.date()), words) + &retired.as_ref().map_or_default(end)
-}
-
-fn follow_up(FollowUpItem { words, person, due, overdue, paused, done, answer, answered_by, .. }: &FollowUpItem, detail: Detail) -> String {
-    let state = match (done, overdue) {
-        (true, _) => "done",
-        _ if *paused => "paused",
-        (false, true) => "overdue",
-        (false, false) => "open",
-    };
-    let answer = answered_by.as_ref().zip(answer.as_ref()).map_or_default(|(by, answer)| format!(" · Answered by {}: {answer}", by.name));
-    detail.said(&format!("{}, by {due}, {state}", person.as_ref().map_or("Nobody yet", |person| &person.name)), &format!("{words}{answer}"))
-}
-
-fn amendment(design: i32, AmendmentItem { version, title, summary, by, at, .. }: &AmendmentItem, detail: Detail) -> String {
-    detail.said(&format!("D-{design}@v{version} “{title}”, by {by} on {}", at.date()), summary)
 }
 
 /// Says why one merge's words may no longer hold.
@@ -166,33 +175,14 @@ fn since_then(design: i32, version: i32, today: &StandingItem) -> Option<String>
 }
 
 pub fn merge(design: i32, record: &DecisionRecord) -> String {
-    let DecisionRecord { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, standing, .. } = record;
+    let DecisionRecord { version, title, proposal, imported, by, at, standing, .. } = record;
     let how = if imported.is_some() { "imported it".into() } else { format!("merged P-{proposal}") };
-    let lead = format!("D-{design}@v{version} “{title}”: {} {how} on {}", person(by), at.date());
-    let vote = |VoteItem { by, revision, verdict, summary, .. }: &VoteItem| review(by, verdict, *revision, summary);
-    let open = |OpenThread { quote, fate, words: outcome, .. }: &OpenThread| {
-        let lead = match fate.as_deref() {
-            Some("risk") => "Accepted as a risk",
-            Some("follow_up") => "Became a follow-up",
-            Some("dropped") => "Settled",
-            _ => "Left open",
-        };
-        let passage = if quote.is_empty() { String::new() } else { format!("\n\n{}", said("Its passage", quote)) };
-        said(lead, outcome.as_deref().unwrap_or_default()) + &passage
-    };
-    let others = open_threads.iter().filter(|thread| risks.is_empty() || thread.fate.as_deref() != Some("risk"));
-    let corrected = |CorrectionItem { earlier, by, at, .. }: &CorrectionItem| {
-        said(&format!("{by} corrected a summary on {}. It read", at.date()), earlier)
-    };
-    let parts = [
+    let top = [
         since_then(design, *version, standing),
-        Some(said(&lead, summary.as_deref().unwrap_or_default())),
-        record.current_summary.as_ref().map(|one| summarised("Summary", one, Detail::Full)),
-        Detail::Full.list("Corrections", record.corrections.iter().map(corrected)),
-        Detail::Full.list("Reviews, oldest first", votes.iter().map(vote)),
-        Detail::Full.list("Risks", risks.iter().map(|one| risk(one, Detail::Full))),
-        Detail::Full.list("Threads that were open", others.map(open)),
-        Some(format!("This is one merge. For what holds today, name only D-{design}.")),
+        Some(format!("D-{design}@v{version} “{title}”: {} {how} on {}.", person(by), at.date())),
+        wording::summary_of(record).map(|summary| Detail::Full.entry(&summary)),
     ];
-    paragraphs(parts.into_iter().flatten(), "")
+    let sections = wording::sections(record).into_iter().map(|(heading, entries)| Detail::Full.entries(heading, entries));
+    let end = format!("This is one merge. For what holds today, name only D-{design}.");
+    paragraphs(top.into_iter().chain(sections).flatten().chain([end]), "")
 }

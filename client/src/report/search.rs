@@ -36,6 +36,7 @@ fn design(design: &DesignItem) -> String {
         .into_iter()
         .chain(lead(&design.standing, design.today.as_deref()))
         .chain(decision)
+        .chain(say_disagreed(&design.standing.disagreed).as_deref().and_then(decided))
         .chain(hits)
         .collect::<Vec<_>>()
         .join("\n")

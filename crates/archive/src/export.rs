@@ -13,7 +13,7 @@ pub(crate) mod relink;
 
 pub use folder::Folder;
 pub use note::with_note;
-pub use record::{IndexLine, Record, decision, decision_path, index};
+pub use record::{IndexLine, decision, decision_path, index};
 pub use relink::separate_pictures;
 
 /// The first line of an index or a decision, by which an import knows that it is no design.

@@ -48,16 +48,17 @@ async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
     world.ada.post(&format!("/teams/payments/designs/1/risks/{risk}/retire"), json!({ "reason": "They are gone." })).await.assert_ok();
 
     let decision = ask(&world, &laptop, ("decision", json!({ "name": "D-1" })), &["decision", "D-1"]).await;
-    let (state, founding) = ("D-1 “Idempotency keys” is accepted.", "approved by bo:\n> Keys live in the ledger.");
+    let (state, founding) = ("D-1 “Idempotency keys” is accepted.", "and may no longer hold:\n> Keys live in the ledger.");
     let retired = ["**Retired risks**", "> Old apps pay twice", "ada retired it", "> They are gone."];
-    assert_in_order(&decision, &[state, founding, "\n> **Risks**", "> The table grows", "D-1@v2 “A change”", "> A batch came back"]);
+    assert_in_order(&decision, &[state, "D-1@v2 “A change”", "> A batch came back", founding, "\n> **Risks**", "> The table grows"]);
+    assert_in_order(&decision, &["First decided on", "approved by bo.\n\nSummary by ada", "No approval covers it", founding]);
     assert_in_order(&decision, &retired);
     let record = ask(&world, &laptop, ("decision", json!({ "name": "D-1@v1" })), &["decision", "D-1/P-1"]).await;
     assert_in_order(&record, &["merged P-1", "> Keys live", "approved revision 1:\n> I looked.", "> The table grows"]);
 
     for (name, text, which) in [("D-1", amended.as_str(), "the accepted text, version 2"), ("D-1@v1", TEXT, "version 2 has replaced")] {
         let read = mcp::call(&world.server, &world.reader.token, "read", json!({ "name": name })).await.unwrap();
-        assert_in_order(&read, &[state, founding, "> The table grows", "> A batch came back", which]);
+        assert_in_order(&read, &[state, "> A batch came back", founding, "> The table grows", which]);
         assert!(read.starts_with(state) && !read.contains("Old apps"), "{read}");
         let (printed, aside) = laptop.run_apart(&["show", name]).await;
         assert_eq!((printed.as_str(), aside + text), (text, read));
@@ -81,8 +82,29 @@ async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
     world.ada.post(&format!("/proposals/{id}/merge"), json!({ "revision": 1, "current_summary": "Keys last ten days." })).await.assert_ok();
     assert!(world.design("1/standing").await["current_summary"].to_string().contains("Keys last ten days."));
     let read = mcp::call(&world.server, &world.reader.token, "read", json!({ "name": "D-1" })).await.unwrap();
-    assert_in_order(&read, &["Current summary, as of version 3", "written by ada", "No approval covers it", "> Keys last ten days."]);
+    assert_in_order(&read, &["Current summary, as of version 3", "Summary by ada", "No approval covers it", "> Keys last ten days."]);
     assert!(read.contains(founding) && read.starts_with(&laptop.run_apart(&["show", "D-1"]).await.1), "{read}");
+}
+
+#[testkit::test(slow)]
+async fn a_disagreement_and_a_withdrawn_approval_reach_a_program(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    let (_, id) = world.create_design(TEXT).await;
+    let revision = world.send(&id).await;
+    let first: Value = world.review(&id, revision, "approve").await.json();
+    world.bo.post(&format!("/reviews/{}/withdraw", first["id"].as_str().unwrap()), json!({})).await.assert_ok();
+    let approval = json!({ "revision": revision, "verdict": "approve", "disagreement": "Three days are too few." });
+    world.bo.post(&format!("/proposals/{id}/reviews"), approval).await.assert_ok();
+    world.ada.post(&format!("/proposals/{id}/merge"), json!({ "revision": revision, "summary": "Keys expire." })).await.assert_ok();
+
+    let kept = ["**Disagreements**", "bo disagreed (version 1, P-1", "> Three days are too few."];
+    assert_in_order(&ask(&world, &laptop, ("decision", json!({ "name": "D-1" })), &["decision", "D-1"]).await, &kept);
+    assert_in_order(&mcp::call(&world.server, &world.reader.token, "read", json!({ "name": "D-1" })).await.unwrap(), &kept);
+    let record = ask(&world, &laptop, ("decision", json!({ "name": "D-1@v1" })), &["decision", "D-1@v1"]).await;
+    assert_in_order(&record, &kept);
+    assert_in_order(&record, &["Summary by ada", "> Keys expire.", "had approved revision 1 (withdrawn)", " approved revision 1."]);
+    assert!(laptop.run(0, &["list"]).await.contains("> bo disagreed."));
 }
 
 #[testkit::test(slow)]

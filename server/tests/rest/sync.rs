@@ -120,7 +120,9 @@ async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
     repository.decide(1, &TEXT.replace("twice", "thrice")).await;
     world.replace_picture(1, None, "flow.png", picture(2)).await.assert_ok();
     world.approve_and_merge(&world.newest(1).await).await;
-    world.approve_and_merge(&world.create_design("# New cache\n").await.1).await;
+    let (_, cache) = world.create_design("# New cache\n").await;
+    world.review(&cache, world.send(&cache).await, "approve").await.assert_ok();
+    world.ada.post(&format!("/proposals/{cache}/merge"), json!({ "revision": 1, "summary": "We cache." })).await.assert_ok();
     laptop.write("unrelated.txt", "Mine.");
     repository.git(&["add", "unrelated.txt"]);
 
@@ -136,6 +138,7 @@ async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
         )
     };
     assert_eq!(repository.git(&["log", "-3", "--format=%(trailers)"]), ["D-2@v1", "D-1@v3", "D-1@v2"].map(trailers).concat());
+    assert!(repository.git(&["log", "-1", "--format=%b"]).starts_with("Decided in P-1. Summary by ada: We cache.\n"));
     assert_eq!(repository.git(&["log", "-3", "--format=%s"]), "D-2: New cache\nD-1: Replace flow.png\nD-1: A change\n");
     assert_eq!(repository.git(&["status", "--porcelain"]), "A  unrelated.txt\n");
     assert_eq!(repository.sync(0).await, QUIET);

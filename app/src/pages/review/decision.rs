@@ -14,7 +14,7 @@ use model::decision;
 use model::invisible::spell_out;
 use model::standing::Successor;
 
-use self::dissent::DissentSection;
+use self::dissent::dissent_section;
 use self::practices::PracticesSection;
 use self::text::{ArchitectureChanges, DecisionText, TextChanges};
 use self::threads::{open_threads, resolved_threads};
@@ -52,11 +52,12 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
     let has_risks = is_reviewed || !decision.accepted_risks.is_empty();
     let review = is_reviewed.then(|| {
         view! {
-            <DissentSection votes=decision.votes.clone() awaited=decision.awaited.clone() gate=decision.gate.clone()/>
+            {dissent_section(&team, &decision)}
             <VotesSection votes=decision.votes.clone() authors=decision.authors.clone()/>
         }
     });
     let gate = is_reviewed.then(|| view! { <GatePanel gate=decision.gate.clone() past=true/> });
+    let credit = decision.credit.clone();
     let pictures = decision.pictures_hash.clone();
     let pictures =
         pictures.map(|hash| view! { <div class="long"><dt>"Pictures hash (SHA-256)"</dt><dd class="mono hash">{hash}</dd></div> });
@@ -74,7 +75,7 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
                 </nav>
             </div>
             {decision.standing.notice_with_reason().map(|notice| view! { <Notice>{spell_out(&notice)}</Notice> })}
-            {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
+            {decision.summary.clone().map(|summary| view! { <div><p class="decision-summary">{spell_out(&summary)}</p> <p class="small muted">{credit}</p></div> })}
             {corrections(&team, &decision, changed)}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}

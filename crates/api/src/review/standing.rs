@@ -14,6 +14,8 @@ use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 pub mod brief;
+pub mod dissent;
+pub mod wording;
 
 /// A design's decisions, with the state that says whether they still apply.
 #[derive(Clone, Serialize, Deserialize)]

@@ -2,38 +2,15 @@
 
 use std::fmt::Write as _;
 
+use api::designs::record::DecisionRecord;
+use api::standing::wording::{self, Entry};
 use model::account::Person;
-use model::decision::{Correction, OpenRisk, Retirement, Risk, Summary, Vote};
+use model::decision::Decision;
 use model::file_path;
 use model::origin::Origin;
 use model::standing::Standing;
-use time::OffsetDateTime;
 
 use super::MARK;
-
-/// What a decision's file says.
-pub struct Record<'a> {
-    pub number: i32,
-    pub version: i32,
-    pub title: &'a str,
-    /// The path of the design's file.
-    pub path: &'a str,
-    pub standing: &'a Standing,
-    pub summary: &'a str,
-    /// Of `summary` and `current_summary`.
-    pub corrections: &'a [Correction],
-    /// What was said to hold after this amendment.
-    pub current_summary: Option<&'a Summary>,
-    pub authors: &'a [Person],
-    pub votes: &'a [Vote],
-    pub risks: &'a [Risk],
-    pub open: &'a [OpenRisk],
-    pub by: &'a Person,
-    pub at: OffsetDateTime,
-    pub content_hash: &'a str,
-    pub pictures_hash: Option<&'a str>,
-    pub imported: Option<&'a Origin>,
-}
 
 pub struct IndexLine {
     pub number: i32,
@@ -46,59 +23,54 @@ pub fn decision_path(number: i32, version: i32) -> String {
     format!("quorum/D-{number}-v{version}.md")
 }
 
-pub fn decision(record: &Record<'_>) -> String {
-    let Record {
-        number, version, title, path, summary, authors, votes, risks, open, by, at, content_hash, pictures_hash, imported, ..
-    } = record;
-    let mut out = format!("{MARK}\n# Decision: {}\n\n", escape(title));
-    let amended =
-        (record.standing.version > *version).then(|| format!("Amended since. Version {} is the newest.", record.standing.version));
-    if let Some(notice) = record.standing.notice_with_reason().or(amended) {
+/// Returns a decision's file. `path` is that of the design's file.
+pub fn decision(decision: Decision, path: &str) -> String {
+    let Decision { design_number: number, version, standing, .. } = &decision;
+    let mut out = format!("{MARK}\n# Decision: {}\n\n", escape(&decision.title));
+    let amended = (standing.version > *version).then(|| format!("Amended since. Version {} is the newest.", standing.version));
+    if let Some(notice) = standing.notice_with_reason().or(amended) {
         let _ = write!(out, "> {}\n\n", escape(&notice));
     }
-    if !summary.is_empty() {
-        let _ = write!(out, "{}\n\n", escape(summary));
+    let facts = format!("- Design: [D-{number}](../{}), version {version}\n{}", file_path::encode(path), facts(&decision));
+    let record = DecisionRecord::from(decision);
+    if let Some(summary) = wording::summary_of(&record) {
+        let _ = write!(out, "{}\n\n", line(&summary));
     }
-    let _ = writeln!(out, "- Design: [D-{number}](../{}), version {version}", file_path::encode(path));
+    out.push_str(&facts);
+    for (heading, entries) in wording::sections(&record) {
+        let _ = write!(out, "\n## {heading}\n\n");
+        write_list(&mut out, &entries, "");
+    }
+    out
+}
+
+fn facts(Decision { authors, by, at, content_hash, pictures_hash, imported, .. }: &Decision) -> String {
+    let imported = imported.as_ref();
     let names = imported.map_or_else(|| authors.iter().map(Person::signature).collect(), |origin| origin.authors.clone());
     let facts = [
         ("Written by", names.join(", ")),
         (if imported.is_some() { "Imported without a review by" } else { "Merged by" }, by.signature()),
         ("Source", imported.map_or_default(Origin::place)),
         ("Date", imported.map_or_else(|| at.date().to_string(), |origin| origin.date.clone().unwrap_or_default())),
-        ("Content hash (SHA-256)", (*content_hash).to_owned()),
-        ("Pictures hash (SHA-256)", pictures_hash.unwrap_or_default().to_owned()),
+        ("Content hash (SHA-256)", content_hash.clone()),
+        ("Pictures hash (SHA-256)", pictures_hash.clone().unwrap_or_default()),
     ];
+    let mut out = String::new();
     for (term, value) in facts.into_iter().filter(|(_, value)| !value.is_empty()) {
         let _ = writeln!(out, "- {term}: {}", escape(&value));
     }
-    if let Some(current) = record.current_summary {
-        let credit = escape(&format!("{} on {}. No approval covers these words.", current.credit(), current.at.date()));
-        let _ = write!(out, "\n## What holds after this amendment\n\n{}\n\n{credit}\n", escape(&current.words));
-    }
-    out.push_str(if record.corrections.is_empty() { "" } else { "\n## Corrections\n\n" });
-    for Correction { earlier, by, at, .. } in record.corrections {
-        let _ = writeln!(out, "- {}", escape(&format!("Corrected by {} on {}. It read: {earlier}", by.signature(), at.date())));
-    }
-    out.push_str(if risks.is_empty() { "" } else { "\n## Risks\n\n" });
-    for Risk { words, retired, .. } in *risks {
-        let _ = writeln!(out, "- {}", escape(words));
-        if let Some(Retirement { by, reason, at }) = retired {
-            let _ = writeln!(out, "  - {}", escape(&format!("Retired by {} on {}. {reason}", by.name, at.date())));
-        }
-    }
-    out.push_str(if votes.is_empty() { "" } else { "\n## Votes\n\n| Who | Vote | Counted | Reason |\n|---|---|---|---|\n" });
-    for Vote { by, revision, verdict, summary, counted, .. } in *votes {
-        let (verdict, counted, reason) =
-            (verdict.past_tense(), if *counted { "Yes" } else { "No" }, escape(&render::strip_markup(summary)));
-        let _ = writeln!(out, "| {} | {verdict} revision {revision} | {counted} | {reason} |", escape(&by.signature()));
-    }
-    out.push_str(if open.is_empty() { "" } else { "\n## Threads that were open\n\n" });
-    for OpenRisk { quote, by, kind, .. } in *open {
-        let passage = if quote.is_empty() { "the whole text".into() } else { format!("“{}”", escape(&render::strip_markup(quote))) };
-        let _ = writeln!(out, "- {} ({}), on {passage}", escape(by), kind.as_str());
-    }
     out
+}
+
+fn write_list(out: &mut String, entries: &[Entry], indent: &str) {
+    for entry in entries {
+        let _ = writeln!(out, "{indent}- {}", line(entry));
+        write_list(out, &entry.more, &format!("{indent}  "));
+    }
+}
+
+fn line(Entry { lead, words, .. }: &Entry) -> String {
+    escape(&if words.trim().is_empty() { format!("{lead}.") } else { format!("{lead}: {words}") })
 }
 
 /// Returns the index, for a file whose links need `root` before them to start at the export's folder.

@@ -30,6 +30,8 @@ pub struct News {
     /// The version that a merge made, and its summary.
     pub version: Option<i32>,
     pub summary: Option<String>,
+    /// Whether somebody has corrected that summary.
+    pub is_corrected: bool,
     /// `rejected` or `deferred`, and why.
     pub closed_as: Option<String>,
     pub close_reason: Option<String>,
@@ -56,6 +58,7 @@ pub async fn find(db: impl PgExecutor<'_>, team: TeamId, position: i64, now: Off
             ) as "awaited!",
             proposals.due as "due?", ($3::timestamptz at time zone usable_zone(teams.time_zone))::date as "today!",
             decisions.version as "version?", coalesce(decisions.corrected_summary, decisions.summary) as "summary?",
+            decisions.corrected_summary is not null as "is_corrected!",
             proposals.closed_as as "closed_as?", proposals.close_reason as "close_reason?"
         from events
         join teams on teams.id = events.team

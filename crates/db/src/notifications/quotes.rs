@@ -24,6 +24,8 @@ pub struct Statement {
     pub verdict: Option<Verdict>,
     /// Markdown. Empty only with a verdict.
     pub words: String,
+    /// Whether the words are a merge's summary.
+    pub is_summary: bool,
 }
 
 /// A comment or a suggestion.
@@ -93,7 +95,8 @@ pub async fn list_statements(db: impl PgExecutor<'_>, untold: &Untold) -> sqlx::
     rows.into_iter()
         .map(|row| {
             let verdict = row.verdict.as_deref().map(parse_enum).transpose()?;
-            Ok(Statement { entry: row.entry, by: person(row.account, row.name).via(row.via), verdict, words: row.words })
+            let by = person(row.account, row.name).via(row.via);
+            Ok(Statement { entry: row.entry, by, verdict, words: row.words, is_summary: row.is_summary })
         })
         .collect()
 }

@@ -6,6 +6,7 @@ mod disagreement;
 mod leading;
 mod outcome;
 mod task;
+mod waiver;
 
 pub use correction::{Correction, corrections_of};
 pub use decisions::{Amendment, Decisions, FirstDecision, Lead, Retirement, Risk, Summary};
@@ -15,10 +16,12 @@ pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, O
 use serde::{Deserialize, Serialize};
 pub use task::TaskFollowUp;
 use time::OffsetDateTime;
+pub use waiver::{Waiver, waivers};
 
 use super::gate::Gate;
 use super::practice::QuestionStatus;
 use crate::account::Person;
+use crate::approval::IneligibleReason;
 use crate::ids::ThreadId;
 use crate::lifecycle::Lifecycle;
 use crate::review::{ReviewStatus, Verdict};
@@ -53,6 +56,8 @@ pub struct Decision {
     pub why: String,
     /// What was decided and why, if the merge said so. It has its corrections.
     pub summary: Option<String>,
+    /// Who wrote `summary`, or else `why`, as [`credit`] says it. Empty if an import accepted the text.
+    pub credit: String,
     /// What was said to hold after this amendment.
     pub current_summary: Option<Summary>,
     /// The number of the merged proposal.
@@ -99,6 +104,12 @@ pub struct Decision {
     pub outcomes: Vec<ThreadOutcome>,
     /// The risks that it accepted, those without a thread too, and whether they have been retired since.
     pub accepted_risks: Vec<Risk>,
+    /// The disagreements that it kept, and whether they have been retired since.
+    pub disagreements: Vec<Disagreement>,
+    /// The points that an author declined.
+    pub declined: Vec<DeclinedPoint>,
+    /// Its follow-ups, as they stand today.
+    pub follow_ups: Vec<FollowUp>,
     /// The people of the follow-ups, with today's names, unless their account has been deleted.
     pub assignees: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for, with today's names.
@@ -119,6 +130,11 @@ pub fn say_awaited(awaited: &[Person]) -> Option<String> {
     }
 }
 
+/// Says whose words describe a merge: its summary's writer or, without a summary, the person whose proposal gave the reason.
+pub fn credit(summary_by: Option<&Person>, proposer: &Person) -> String {
+    summary_by.map_or_else(|| format!("Reason from {}’s proposal", proposer.name), |by| format!("Summary by {}", by.signature()))
+}
+
 /// A review as recorded in a decision.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Vote {
@@ -136,6 +152,33 @@ pub struct Vote {
     /// The revision that this approval was carried forward from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub carried_from: Option<i32>,
+}
+
+impl Vote {
+    /// Says why it did not count at the merge: "withdrawn". An approval without such a note counted.
+    pub fn caveat(&self, authors: &[Person]) -> Option<String> {
+        let is_uncounted = self.verdict == Verdict::Approve && !self.counted;
+        let is_author = self.by.id.is_some() && authors.iter().any(|author| author.id == self.by.id);
+        Some(match &self.standing {
+            ReviewStatus::Stands | ReviewStatus::Replaced if !is_uncounted => return None,
+            ReviewStatus::Stands if is_author => "did not count: they were an author".into(),
+            ReviewStatus::Stands => "did not count: it covered none of the merged changes".into(),
+            ReviewStatus::Replaced => "replaced by a later review".into(),
+            ReviewStatus::Withdrawn => "withdrawn".into(),
+            ReviewStatus::Dismissed { by, .. } => format!("dismissed by {}", by.name),
+            ReviewStatus::Lapsed => "did not count: they had left the team".into(),
+            ReviewStatus::Barred(IneligibleReason::Machine) => "did not count: it is a machine account".into(),
+            ReviewStatus::Barred(why) => format!("did not count: they were {} by then", why.phrase()),
+        })
+    }
+
+    /// Returns the reason that an admin gave for dismissing it.
+    pub fn dismissal_reason(&self) -> Option<&str> {
+        match &self.standing {
+            ReviewStatus::Dismissed { reason, .. } => Some(reason),
+            _ => None,
+        }
+    }
 }
 
 fn default_standing() -> ReviewStatus {
@@ -185,6 +228,16 @@ pub struct ResolvedThread {
     pub outcome: Option<SuggestionState>,
 }
 
+/// A point that an author declined, with the start of both sides' words as plain text.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DeclinedPoint {
+    pub thread: ThreadId,
+    /// The first comment, or what was suggested.
+    pub raised: CommentExcerpt,
+    /// Its words can be empty.
+    pub answer: CommentExcerpt,
+}
+
 /// The beginning and the end of a thread, as it read at the merge.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Exchange {
@@ -229,6 +282,19 @@ mod tests {
             carried_from: None,
         };
         (0..).zip(given).map(vote).collect()
+    }
+
+    #[test]
+    fn every_approval_that_did_not_count_says_why() {
+        use ReviewStatus::{Barred, Dismissed, Lapsed, Replaced, Stands, Withdrawn};
+        let dismissed = Dismissed { by: Person { id: None, name: "Di".into(), via: None }, reason: "By mistake.".into() };
+        for standing in [Stands, Replaced, Withdrawn, dismissed, Lapsed, Barred(IneligibleReason::Viewer)] {
+            let vote = votes(vec![(1, Verdict::Approve, standing)]).remove(0);
+            assert!(vote.caveat(&[]).is_some(), "{vote:?}");
+        }
+        let vote = votes(vec![(1, Verdict::Approve, Stands)]).remove(0);
+        assert_eq!(vote.caveat(std::slice::from_ref(&vote.by)).unwrap(), "did not count: they were an author");
+        assert_eq!(Vote { counted: true, ..vote }.caveat(&[]), None);
     }
 
     #[test]

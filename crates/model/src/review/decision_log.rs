@@ -110,6 +110,8 @@ pub struct DecisionRow {
     /// `None` if the author of an imported design is unknown.
     pub author: Option<Person>,
     pub summary_html: String,
+    /// "Jonas disagreed."
+    pub disagreed: Option<String>,
     /// How many of the risks that it accepted still stand.
     pub risks: u32,
     pub outcome: Outcome,

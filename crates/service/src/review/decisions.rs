@@ -9,8 +9,10 @@ use model::erasure::mask;
 use model::gate::{Gate, Requirement};
 use model::ids::{AccountId, DesignId, ThreadId};
 use model::page::Page;
+use model::proposal::RenderedText;
 use model::review::ReviewStatus;
 use model::role::Permission;
+use model::standing::Standing;
 use model::suggestion::AnchoredEdit;
 use model::thread::Anchor;
 use render::{ModelDifference, Targets};
@@ -23,6 +25,7 @@ use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 mod correct;
+mod declined;
 pub(crate) mod disagreements;
 pub(crate) mod follow_ups;
 pub(super) mod risks;
@@ -50,36 +53,61 @@ impl Handle<ListDecisions> for Service {
 impl Handle<GetDecision> for Service {
     async fn handle(&self, caller: &Caller, GetDecision { team, number, version }: GetDecision) -> Result<Decision> {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
-        let found = db::decisions::find(&self.db, design, version).await?;
-        let mut row = found.ok_or_else(|| Error::missing(format!("D-{number} has no decision v{version}.")))?;
+        let standing = self.find_standing(caller.account, design).await?;
+        let (decision, text) = self.load_decision((design, number), version, standing).await?;
+        let before = db::versions::find_by_number(&self.db, design, decision.standing.version_before(version).unwrap_or(0)).await?;
+        let texts = before.iter().map(|before| before.text.as_str()).chain([text.as_str()]);
+        let mut targets = self.find_design_targets(grant, references_in(texts)).await?;
+        (targets.old_pictures, targets.pictures) =
+            (before.as_ref().map_or_default(|before| before.pictures.0.clone()), decision.pictures.clone());
+        let architecture = architecture_changes(before.as_ref().map_or("", |before| &before.text), &text).await?;
+        let changes = match before {
+            Some(before) => Some(text_changes(before.text, text.clone(), targets.clone()).await?),
+            None => None,
+        };
+        let proposal = db::proposals::find_by_number(&self.db, design, decision.proposal).await?;
+        Ok(Decision {
+            can_correct: grant.role.may(Permission::Write) && !decision.standing.archived,
+            shares: self.load_shares(grant, proposal.ok_or_else(|| Error::not_found("design"))?).await?,
+            practices: with_evidence_links(decision.practices, &text).await?,
+            text: self.texts.render(text, None, Audience::Readers, targets).await?,
+            changes,
+            architecture,
+            ..decision
+        })
+    }
+}
+
+impl Service {
+    /// Loads the one value from which pages, REST and exports describe a merge, and the accepted text as Markdown.
+    /// It renders nothing, and leaves out what depends on the reader's role.
+    pub(crate) async fn load_decision(
+        &self,
+        (design, number): (DesignId, i32),
+        version: i32,
+        standing: Standing,
+    ) -> Result<(Decision, String)> {
+        let missing = || Error::missing(format!("D-{number} has no decision v{version}."));
+        let mut row = db::decisions::find(&self.db, design, version).await?.ok_or_else(missing)?;
+        let briefs = db::decisions::list_briefs(&self.db, design, Some(version)).await?;
         self.anonymise_deleted(&mut row).await?;
         self.add_suggestions(&mut row).await?;
         let exchanges = self.load_exchanges(&mut row).await?;
         let assignees: Vec<AccountId> = row.outcomes.iter().filter_map(|outcome| outcome.person).collect();
-        let standing = self.find_standing(caller.account, design).await?;
-        let before = db::versions::find_by_number(&self.db, design, standing.version_before(version).unwrap_or(0)).await?;
-        let texts = before.iter().map(|before| before.text.as_str()).chain([row.text.as_str()]);
-        let mut targets = self.find_design_targets(grant, references_in(texts)).await?;
-        (targets.old_pictures, targets.pictures) =
-            (before.as_ref().map_or_default(|before| before.pictures.0.clone()), row.pictures.clone());
-        let architecture = architecture_changes(before.as_ref().map_or("", |before| &before.text), &row.text).await?;
-        let changes = match before {
-            Some(before) => Some(text_changes(before.text, row.text.clone(), targets.clone()).await?),
-            None => None,
-        };
-        let practices = with_evidence_links(row.practices, &row.text).await?;
-        let not_found = || Error::not_found("design");
-        let proposal = db::proposals::find_by_number(&self.db, design, row.proposal).await?.ok_or_else(not_found)?;
         let current_summary = self.find_summary(design, version).await?;
-        Ok(Decision {
+        let mut follow_ups = self.load_follow_ups(design, Some(version)).await?;
+        follow_ups.retain(|follow_up| follow_up.proposal == row.proposal);
+        let decision = Decision {
             corrections: self.list_corrections((design, version), row.summary.as_deref(), current_summary.as_ref()).await?,
-            can_correct: grant.role.may(Permission::Write) && !standing.archived,
-            shares: self.load_shares(grant, proposal).await?,
+            declined: self.list_declined(&row).await?,
+            can_correct: false,
+            shares: None,
             design_number: number,
             version,
             title: row.title,
             why: row.why,
             summary: row.summary,
+            credit: briefs.first().map_or_default(standing::credit_of),
             current_summary,
             proposal: row.proposal,
             revision: row.revision,
@@ -89,31 +117,32 @@ impl Handle<GetDecision> for Service {
             imported: row.imported,
             authors: row.authors,
             suggesters: row.suggesters,
-            text: self.texts.render(row.text, None, Audience::Readers, targets).await?,
-            changes,
-            architecture,
-            life: db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(not_found)?,
+            text: RenderedText::default(),
+            changes: None,
+            architecture: None,
+            life: db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(missing)?,
             newest: standing.version,
             standing,
             votes: row.votes,
             gate: Gate { requirements: row.gate },
-            practices,
+            practices: row.practices,
             risks: row.risks,
             settled: row.settled,
             outcomes: row.outcomes,
-            accepted_risks: self.list_risks(design, Some(version)).await?,
+            accepted_risks: self.load_risks(design, &briefs).await?,
+            disagreements: self.list_disagreements(design, Some(version)).await?,
+            follow_ups,
             assignees: db::decisions::list_people(&self.db, &assignees).await?,
             awaited: self.load_awaited(&row.awaited).await?,
             exchanges,
             by: row.by,
             at: row.at,
-        })
+        };
+        Ok((decision, row.text))
     }
-}
 
-impl Service {
     /// Lists the corrections that have led to a merge's summary and to what was said to hold after it, newest first.
-    pub(crate) async fn list_corrections(
+    async fn list_corrections(
         &self,
         (design, version): (DesignId, i32),
         summary: Option<&str>,

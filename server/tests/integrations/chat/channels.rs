@@ -43,7 +43,7 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
     let merge = MergeProposal { summary: "One table.".into(), ..MergeProposal::new(proposal, 1) };
     fixture.service.call(&fixture.ada, merge).await.unwrap();
     fixture.deliver().await;
-    let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. The design is accepted.\n> One table.";
+    let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. The design is accepted. Summary by Ada:\n> One table.";
     assert_eq!(posts(&fixture, &chat), [merged]);
 
     for (state, reason) in [(DesignState::Implemented, ""), (DesignState::Withdrawn, "We buy one.")] {

@@ -63,7 +63,11 @@ async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
     scene.judge(cy, 2, Verdict::Approve, "").await;
     assert_says(&scene.mails::<1>().await[0], &["Bo and Cy approve.\nNext: merge it.", "Good now."], &["routing"]);
     scene.service.call(cy, MergeProposal { summary: "One table.".into(), ..MergeProposal::new(scene.proposal, 2) }).await.unwrap();
-    assert_says(&scene.mails::<1>().await[0], &["Cy merged revision 2.\nThe design is accepted.", "/decisions/1", "One table."], &[]);
+    assert_says(
+        &scene.mails::<1>().await[0],
+        &["Cy merged revision 2.\nThe design is accepted.", "/decisions/1", "Cy", "Summary of the decision:", "One table."],
+        &[],
+    );
 }
 
 #[testkit::test]

@@ -1,5 +1,6 @@
-//! The card that a design leads with: where it stands, the risks and follow-ups of every merge, and the amendments.
+//! The card that a design leads with: where it stands, the disagreements, risks and follow-ups of every merge, and the amendments.
 
+mod disagreements;
 pub(super) mod end;
 mod follow_up_dialog;
 mod follow_ups;
@@ -17,16 +18,17 @@ use model::origin::ImportFacts;
 use model::proposal::ClosedAs;
 use model::sentence::list_names;
 
+use self::disagreements::disagreement_list;
 use self::end::end_view;
 use self::follow_ups::follow_up_list;
 use self::progress::{built_line, recheck_line, recheck_question};
-use self::retire_dialog::RetireDialog;
+use self::retire_dialog::{RetireDialog, Retiring};
 use self::risks::{Risks, risk_list};
 use self::summary::{SummaryDialog, current_summary, newest_amendment};
 use super::facts::LiveFacts;
 use super::propose_dialog::Proposing;
 use super::steps::Steps;
-use crate::components::{CorrectionDialog, Icon, Timestamp};
+use crate::components::{CorrectionDialog, Icon, Timestamp, override_note};
 use crate::pages::links;
 
 /// The amendments that are shown before the rest is unfolded.
@@ -64,9 +66,11 @@ pub(super) fn DecisionCard(
     let progress = (built_line(standing, steps), recheck_line(standing, facts), recheck_question(standing, steps, proposing));
     let amendments = (!decisions.amendments.is_empty()).then(|| amendment_list(&team, number, &decisions));
     let class = if standing.notice().is_some() { "decision-card over" } else { "decision-card" };
+    let retiring = decisions.can_retire.then(Retiring::default);
+    let (waivers, disagreements) = (waiver_notes(&decisions), disagreement_list((&team, number), &decisions, retiring, changed));
     let Decisions { risks, follow_ups, can_tick, can_retire, .. } = decisions;
     let (has_risks, has_follow_ups) = (!risks.is_empty(), !follow_ups.is_empty());
-    let risks = Risks::new(&team, number, risks, can_retire);
+    let risks = Risks::new(&team, number, risks, retiring);
     if let Some(facts) = facts {
         risks.follow(facts);
     }
@@ -74,9 +78,9 @@ pub(super) fn DecisionCard(
         let follow_ups = has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick, can_retire.then_some(changed), facts));
         view! { <div class="decision-lists">{has_risks.then(|| risk_list(risks))} {follow_ups}</div> }
     });
-    let dialog = (has_risks && can_retire).then(|| view! { <RetireDialog risks/> });
+    let dialog = retiring.filter(|_| has_risks || disagreements.is_some()).map(|retiring| view! { <RetireDialog team number retiring/> });
     view! {
-        <section id="decision" class=class aria-label="Decision">{lead} {progress} {lists} {amendments}</section>
+        <section id="decision" class=class aria-label="Decision">{lead} {waivers} {disagreements} {progress} {lists} {amendments}</section>
         {dialog} {summary_dialog} {correction_dialog}
     }
     .into_any()
@@ -106,6 +110,13 @@ fn holding_view(
     }
 }
 
+/// Names what admins took off the gate of the newest merge, unless a disagreement does.
+fn waiver_notes(Decisions { first, amendments, disagreements, .. }: &Decisions) -> Vec<AnyView> {
+    let newest = amendments.first().map(|newest| &newest.waivers).or(first.as_ref().map(|first| &first.waivers));
+    let untold = newest.into_iter().flatten().filter(|waiver| disagreements.iter().all(|one| one.overruled.as_ref() != Some(&waiver.how)));
+    untold.map(|waiver| override_note(waiver.what.clone(), waiver.how.clone(), false)).collect()
+}
+
 /// What the top of the card has, whichever words lead.
 struct Top {
     /// The address of the full record.
@@ -119,7 +130,7 @@ fn card(content: AnyView) -> AnyView {
 }
 
 fn first_view(top: Top, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
-    let FirstDecision { summary, approvers, authors, awaited, imported, at, .. } = first;
+    let FirstDecision { summary, credit, approvers, authors, awaited, imported, at, .. } = first;
     let (heading, summary) = match facts.filter(|_| imported) {
         Some(facts) => (imported_heading("Accepted", &facts), facts.summary),
         None if imported => {
@@ -129,7 +140,7 @@ fn first_view(top: Top, first: FirstDecision, facts: Option<ImportFacts>, moved:
                 summary,
             )
         }
-        None => (view! { <strong>"Decided " <Timestamp at/></strong> }.into_any(), summary),
+        None => (view! { <strong>"Decided " <Timestamp at/></strong> <span class="muted">{credit}</span> }.into_any(), summary),
     };
     lead_view(heading, &if imported { String::new() } else { byline(&authors, &approvers, &awaited) }, top, &summary)
 }

@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use model::account::Person;
-use model::approval::IneligibleReason;
 use model::decision::Vote;
-use model::review::{ReviewStatus, Verdict};
+use model::review::Verdict;
 
 use crate::components::{Timestamp, VerdictBadge, carried_suffix, via_token};
 
@@ -36,15 +35,10 @@ pub(super) fn VotesSection(votes: Vec<Vote>, authors: Vec<Person>) -> impl IntoV
     .into_any()
 }
 
-fn vote_row(Vote { by, verdict, summary, at, counted, standing: status, carried_from, .. }: Vote, authors: &[Person]) -> AnyView {
+fn vote_row(vote: Vote, authors: &[Person]) -> AnyView {
+    let reason = caveat_suffix(&vote, authors);
+    let Vote { by, verdict, summary, at, counted, carried_from, .. } = vote;
     let is_uncounted = verdict == Verdict::Approve && !counted;
-    let is_author = by.id.is_some() && authors.iter().any(|author| author.id == by.id);
-    let reason = match status {
-        ReviewStatus::Stands if is_uncounted && is_author => "; did not count: they were an author".into(),
-        ReviewStatus::Stands if is_uncounted => "; did not count: it covered none of the merged changes".into(),
-        ReviewStatus::Replaced if is_uncounted => "; replaced by a later review".into(),
-        status => status_suffix(status),
-    };
     view! {
         <li class="vote">
             <div class="line">
@@ -61,13 +55,7 @@ fn vote_row(Vote { by, verdict, summary, at, counted, standing: status, carried_
 }
 
 /// Returns a suffix that explains why a vote no longer counted at the merge.
-pub(super) fn status_suffix(status: ReviewStatus) -> String {
-    match status {
-        ReviewStatus::Stands | ReviewStatus::Replaced => String::new(),
-        ReviewStatus::Withdrawn => "; withdrawn".into(),
-        ReviewStatus::Dismissed { by, reason } => format!("; dismissed by {}: {reason}", by.name),
-        ReviewStatus::Lapsed => "; did not count: they had left the team".into(),
-        ReviewStatus::Barred(IneligibleReason::Machine) => "; did not count: it is a machine account".into(),
-        ReviewStatus::Barred(why) => format!("; did not count: they were {} by then", why.phrase()),
-    }
+pub(super) fn caveat_suffix(vote: &Vote, authors: &[Person]) -> String {
+    let reason = vote.dismissal_reason().map_or_default(|reason| format!(": {reason}"));
+    vote.caveat(authors).map_or_default(|caveat| format!("; {caveat}{reason}"))
 }

@@ -1,6 +1,6 @@
 //! The bodies of the REST answers about one design, its history and its decisions. Clients rely on them, so fields may only be added.
 
-use model::decision::{Decision, DecisionSummary, FollowUp, OpenRisk, Vote};
+use model::decision::{DecisionSummary, FollowUp};
 use model::decision_log::{LogEntry, Outcome};
 use model::design::{DesignPage, HistoryEntry};
 use model::page::Page;
@@ -8,14 +8,15 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+pub use self::decision::{DecisionRecord, OpenThread, VoteItem};
 use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
-use crate::rest::{PersonRef, ToSchema, all, enums, word};
-use crate::reviews::answers::GateState;
-use crate::standing::answers::{CorrectionItem, RiskItem, SummaryItem};
+use crate::rest::{PersonRef, ToSchema, all, enums};
 use crate::standing::brief::StandingItem;
 use crate::teams::answers::{MergeRules, OwnerItem};
 use crate::texts::InvisibleCharacters;
+
+mod decision;
 
 /// A design, without its text.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -121,120 +122,6 @@ pub struct DecisionItem {
     pub by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-}
-
-/// The record of a merge. Names are as they were then.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DecisionRecord {
-    pub version: i32,
-    pub title: String,
-    pub standing: StandingItem,
-    /// The corrections that have led to `summary` and `current_summary`, newest first.
-    pub corrections: Vec<CorrectionItem>,
-    /// What was decided and why, if the merge said so.
-    pub summary: Option<String>,
-    /// The number of the merged proposal.
-    pub proposal: i32,
-    pub revision: i32,
-    /// SHA-256 over the title, a zero byte and the text, in hex.
-    pub content_hash: String,
-    /// The picture for each path in the text.
-    #[schema(value_type = std::collections::BTreeMap<String, crate::pictures::MappedPictureSchema>)]
-    pub pictures: model::picture::PictureMap,
-    /// SHA-256 over each of those paths and its URL, both followed by a zero byte, in hex. Null if there are none.
-    pub pictures_hash: Option<String>,
-    /// The file and its commit, if an import accepted the text and no review did.
-    pub imported: Option<String>,
-    pub authors: Vec<PersonRef>,
-    /// Every vote on every revision, oldest first.
-    pub votes: Vec<VoteItem>,
-    /// The asked reviewers whose verdict the merge did not wait for.
-    pub awaited: Vec<PersonRef>,
-    /// The gate at the merge.
-    pub gate: GateState,
-    /// The threads that were still open.
-    pub open_threads: Vec<OpenThread>,
-    /// The risks that it accepted, those without a thread too.
-    pub risks: Vec<RiskItem>,
-    /// Who merged.
-    pub by: PersonRef,
-    #[serde(with = "time::serde::rfc3339")]
-    pub at: OffsetDateTime,
-    /// What somebody said holds after this amendment.
-    pub current_summary: Option<SummaryItem>,
-}
-
-impl From<Decision> for DecisionRecord {
-    fn from(decision: Decision) -> Self {
-        let (pictures, pictures_hash) = (decision.pictures.clone(), decision.pictures_hash.clone());
-        let current_summary = decision.current_summary.clone().map(Into::into);
-        let (awaited, corrections, standing) =
-            (all(decision.awaited.clone()), all(decision.corrections.clone()), decision.standing.clone().into());
-        let accepted_risks = all(decision.accepted_risks.clone());
-        let imported = decision.imported.as_ref().map(model::origin::Origin::place);
-        let Decision { version, title, summary, proposal, revision, content_hash, authors, votes, gate, risks, outcomes, by, at, .. } =
-            decision;
-        let open = |OpenRisk { thread, quote, .. }| {
-            let outcome = outcomes.iter().find(|outcome| outcome.thread == thread);
-            OpenThread {
-                thread: thread.0,
-                quote,
-                fate: outcome.map(|outcome| word(outcome.fate)),
-                words: outcome.map(|outcome| outcome.words.clone()),
-            }
-        };
-        let (authors, votes, open_threads) = (all(authors), all(votes), risks.into_iter().map(open).collect());
-        Self {
-            standing,
-            corrections,
-            awaited,
-            version,
-            title,
-            summary,
-            proposal,
-            revision,
-            content_hash,
-            pictures,
-            pictures_hash,
-            imported,
-            authors,
-            votes,
-            gate: gate.into(),
-            open_threads,
-            risks: accepted_risks,
-            current_summary,
-            by: by.into(),
-            at,
-        }
-    }
-}
-
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct VoteItem {
-    pub by: PersonRef,
-    pub revision: i32,
-    #[schema(value_type = enums::Verdicts, inline)]
-    pub verdict: String,
-    pub summary: String,
-    /// Whether it counted towards the gate.
-    pub counted: bool,
-    #[serde(with = "time::serde::rfc3339")]
-    pub at: OffsetDateTime,
-}
-
-impl From<Vote> for VoteItem {
-    fn from(Vote { by, revision, verdict, summary, counted, at, .. }: Vote) -> Self {
-        Self { by: by.into(), revision, verdict: verdict.as_str().into(), summary, counted, at }
-    }
-}
-
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct OpenThread {
-    pub thread: Uuid,
-    pub quote: String,
-    /// `risk`, `follow_up` or `dropped`. Null if the merge did not sort it.
-    pub fate: Option<String>,
-    pub words: Option<String>,
 }
 
 /// The follow-ups of a design's newest decision, and those of earlier ones that are not done.

@@ -1,14 +1,16 @@
 //! The body of the REST answer. Clients rely on it, so fields may only be added.
 
-use model::decision::{Amendment, Correction, Decisions, FirstDecision, Lead, Refusal, Retirement, Risk, Summary};
+use model::account::Person;
+use model::decision::{Amendment, Correction, Decisions, FirstDecision, Lead, Refusal, Retirement, Risk, Summary, corrections_of};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::StandingAndState;
 use super::brief::StandingItem;
+use super::dissent::{DisagreementItem, OverrideItem};
 use crate::designs::record::FollowUpItem;
-use crate::rest::{ToSchema, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums};
 
 /// What holds today for a design. All words are plain text.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -34,6 +36,8 @@ pub struct DesignStanding {
     pub refusal: Option<RefusalItem>,
     /// Those of every merge, retired ones too. Oldest first.
     pub risks: Vec<RiskItem>,
+    /// Those of every merge, retired ones too. Oldest first.
+    pub disagreements: Vec<DisagreementItem>,
     /// Those of every merge, done ones too. Earliest date first.
     pub follow_ups: Vec<FollowUpItem>,
     /// Newest first.
@@ -42,12 +46,13 @@ pub struct DesignStanding {
 
 impl From<StandingAndState> for DesignStanding {
     fn from(StandingAndState { decisions, title, state, state_reason, lifecycle, archived }: StandingAndState) -> Self {
+        let item = |summary| SummaryItem::new(summary, &decisions.corrections);
         let (current_summary, earlier_summary) = match decisions.lead() {
-            Some(Lead::Summary(summary)) => (Some(summary.clone().into()), None),
-            Some(Lead::Amendment(_)) => (None, decisions.summary.clone().map(Into::into)),
+            Some(Lead::Summary(summary)) => (Some(item(summary.clone())), None),
+            Some(Lead::Amendment(_)) => (None, decisions.summary.clone().map(item)),
             Some(Lead::First(_)) | None => (None, None),
         };
-        let Decisions { standing, first, refusal, risks, follow_ups, amendments, .. } = decisions;
+        let Decisions { standing, first, refusal, risks, disagreements, follow_ups, amendments, corrections, .. } = decisions;
         Self {
             standing: standing.into(),
             title,
@@ -56,13 +61,14 @@ impl From<StandingAndState> for DesignStanding {
             successor: lifecycle.successor.map(|successor| successor.number),
             moved_to: lifecycle.moved_to.as_ref().map(ToString::to_string),
             archived,
-            decision: first.map(Into::into),
+            decision: first.map(|first| FirstDecisionItem::new(first, &corrections)),
             current_summary,
             earlier_summary,
             refusal: refusal.map(Into::into),
             risks: all(risks),
+            disagreements: all(disagreements),
             follow_ups: all(follow_ups),
-            amendments: all(amendments),
+            amendments: amendments.into_iter().map(|amendment| AmendmentItem::new(amendment, &corrections)).collect(),
         }
     }
 }
@@ -73,17 +79,38 @@ pub struct FirstDecisionItem {
     pub version: i32,
     /// What was decided and why. Can be empty.
     pub summary: String,
+    /// Who wrote those words, such as `Summary by Mira`. No approval covers them. Empty without words, or if an import accepted the text.
+    pub credit: String,
     /// The names of the people whose approvals counted.
     pub approvers: Vec<String>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    pub awaited: Vec<PersonRef>,
+    /// What admins took off the gate.
+    pub overrides: Vec<OverrideItem>,
     /// Whether an import or a move accepted it, so that it has no votes.
     pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
 }
 
-impl From<FirstDecision> for FirstDecisionItem {
-    fn from(FirstDecision { version, summary, approvers, imported, at, .. }: FirstDecision) -> Self {
-        Self { version, summary, approvers: approvers.into_iter().map(|person| person.name).collect(), imported, at }
+impl FirstDecisionItem {
+    fn new(first: FirstDecision, corrections: &[Correction]) -> Self {
+        let FirstDecision { version, summary, credit, approvers, awaited, waivers, imported, at, .. } = first;
+        let credit = with_corrector(&credit, corrections, version, &summary);
+        Self { version, summary, credit, approvers: names(approvers), awaited: all(awaited), overrides: all(waivers), imported, at }
+    }
+}
+
+fn names(people: Vec<Person>) -> Vec<String> {
+    people.into_iter().map(|person| person.name).collect()
+}
+
+/// Adds who last corrected the words, if anybody did. `corrections` are oldest first.
+pub(crate) fn with_corrector(credit: &str, corrections: &[Correction], version: i32, words: &str) -> String {
+    match corrections_of(corrections, version, words).first() {
+        None => credit.to_owned(),
+        Some(newest) if credit.is_empty() => format!("Summary by {}", newest.by.signature()),
+        Some(newest) => format!("{credit}, corrected by {}", newest.by.signature()),
     }
 }
 
@@ -126,7 +153,7 @@ pub struct RiskItem {
 
 impl From<Risk> for RiskItem {
     fn from(Risk { id, words, by, version, thread, at, retired, .. }: Risk) -> Self {
-        let retired = retired.map(|Retirement { by, reason, at }| RetirementItem { by: by.name, reason, at });
+        let retired = retired.map(Into::into);
         Self { id: id.0, words, by, version, thread: thread.map(|thread| thread.0), at, retired }
     }
 }
@@ -140,6 +167,12 @@ pub struct RetirementItem {
     pub at: OffsetDateTime,
 }
 
+impl From<Retirement> for RetirementItem {
+    fn from(Retirement { by, reason, at }: Retirement) -> Self {
+        Self { by: by.name, reason, at }
+    }
+}
+
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct AmendmentItem {
     /// The version that the merge created.
@@ -150,15 +183,35 @@ pub struct AmendmentItem {
     pub title: String,
     /// What changed and why. Can be empty.
     pub summary: String,
+    /// Who wrote those words, such as `Summary by Mira`. No approval covers them. Empty without words, or if an import accepted the text.
+    pub credit: String,
+    /// The names of the people whose approvals counted.
+    pub approvers: Vec<String>,
+    /// The asked reviewers whose verdict the merge did not wait for.
+    pub awaited: Vec<PersonRef>,
+    /// What admins took off the gate.
+    pub overrides: Vec<OverrideItem>,
     /// The name of the person who proposed it.
     pub by: String,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
 }
 
-impl From<Amendment> for AmendmentItem {
-    fn from(Amendment { version, proposal, title, summary, by, at, .. }: Amendment) -> Self {
-        Self { version, proposal, title, summary, by: by.name, at }
+impl AmendmentItem {
+    fn new(amendment: Amendment, corrections: &[Correction]) -> Self {
+        let Amendment { version, proposal, title, summary, credit, by, at, approvers, awaited, waivers, .. } = amendment;
+        Self {
+            credit: with_corrector(&credit, corrections, version, &summary),
+            version,
+            proposal,
+            title,
+            summary,
+            approvers: names(approvers),
+            awaited: all(awaited),
+            overrides: all(waivers),
+            by: by.name,
+            at,
+        }
     }
 }
 
@@ -172,13 +225,18 @@ pub struct SummaryItem {
     pub by: String,
     /// The name of the person who said that earlier words still hold. Null if the words are new.
     pub confirmed_by: Option<String>,
+    /// Those names and that of whoever corrected the words, such as `Summary by Mira, confirmed by Noor`.
+    pub credit: String,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
 }
 
-impl From<Summary> for SummaryItem {
-    fn from(Summary { version, words, by, confirmed_by, at }: Summary) -> Self {
-        Self { words, version, by: by.signature(), confirmed_by: confirmed_by.map(|person| person.signature()), at }
+impl SummaryItem {
+    /// `corrections` are oldest first.
+    pub(crate) fn new(summary: Summary, corrections: &[Correction]) -> Self {
+        let credit = with_corrector(&summary.credit(), corrections, summary.version, &summary.words);
+        let Summary { version, words, by, confirmed_by, at } = summary;
+        Self { words, version, by: by.signature(), confirmed_by: confirmed_by.map(|person| person.signature()), credit, at }
     }
 }
 

@@ -2,11 +2,13 @@
 
 use model::account::Person;
 use model::decision::{OpenRisk, Refusal, ThreadOutcome, Vote};
+use model::gate::Requirement;
 use model::ids::{AccountId, DesignId};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
 
+use super::gate::StoredRequirement;
 use crate::decode::{parse_enum, person};
 
 pub struct DecisionBrief {
@@ -17,7 +19,11 @@ pub struct DecisionBrief {
     pub title: String,
     /// The corrected summary or, without one, the proposal's rationale.
     pub summary: String,
+    /// The person who merged, with their token, if they wrote a summary.
+    pub summary_by: Option<Person>,
     pub votes: Vec<Vote>,
+    /// The gate at the time of the merge.
+    pub gate: Vec<Requirement>,
     pub authors: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for.
     pub awaited: Vec<AccountId>,
@@ -39,6 +45,8 @@ pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option
         select decisions.version as "version!", proposals.number as "number!", proposals.title as "title!",
             decisions.merged_at as "merged_at!", decisions.erased_names as "erased_names!",
             coalesce(decisions.corrected_summary, decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
+            decisions.summary is not null as "has_summary!", decisions.gate as "gate!: Json<Vec<StoredRequirement>>",
+            case when mergers.erased_at is null and decisions.via <> all(decisions.erased_names) then decisions.via end as "via?",
             decisions.authors as "authors!: Json<Vec<Person>>", decisions.awaited,
             decisions.votes as "votes!: Json<Vec<Vote>>", decisions.risks as "risks!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!",
@@ -60,7 +68,9 @@ pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option
         proposal: row.number,
         title: row.title,
         summary: row.summary,
+        summary_by: row.has_summary.then(|| person(row.merger, row.merger_name.clone()).via(row.via)),
         votes: row.votes.0,
+        gate: row.gate.0.into_iter().map(StoredRequirement::into_requirement).collect(),
         authors: row.authors.0,
         awaited: row.awaited.into_iter().flatten().map(AccountId).collect(),
         open: row.risks.0,

@@ -37,9 +37,13 @@ pub async fn list_summaries(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::
         from (
             select version, coalesce(corrected_words, words) as words, account, via, at from summaries where design = $1
             union all
-            select version, coalesce(summary, why), (select merged_by from decisions where design = $1 and version = first.version), null, at
+            -- a merge without a summary leads with the proposer's reason
+            select first.version, coalesce(first.summary, first.why),
+                case when decisions.summary is null then proposals.created_by else decisions.merged_by end, null, first.at
             from written_decisions as first
-            where design = $1 and version = (select min(number) from versions where design = $1)
+            join decisions on decisions.design = $1 and decisions.version = first.version
+            join proposals on proposals.id = decisions.proposal
+            where first.design = $1 and first.version = (select min(number) from versions where design = $1)
         ) as said
         left join accounts on accounts.id = said.account
         where said.words <> ''

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-use super::{Correction, FollowUp, Refusal};
+use super::{Correction, Disagreement, FollowUp, Refusal, Waiver};
 use crate::account::Person;
 use crate::ids::{RiskId, ThreadId};
 use crate::origin::ImportFacts;
@@ -23,6 +23,8 @@ pub struct Decisions {
     pub imported: Option<ImportFacts>,
     /// Those of every merge, retired ones too. Oldest first.
     pub risks: Vec<Risk>,
+    /// Those of every merge, retired ones too. Oldest first.
+    pub disagreements: Vec<Disagreement>,
     /// Those of every merge, done ones too. Earliest date first.
     pub follow_ups: Vec<FollowUp>,
     /// Newest first.
@@ -35,7 +37,7 @@ pub struct Decisions {
     pub approvers: Vec<Person>,
     /// Whether the caller may tick off follow-ups.
     pub can_tick: bool,
-    /// Whether the caller may retire risks, and change summaries and follow-ups.
+    /// Whether the caller may retire risks and disagreements, and change summaries and follow-ups.
     pub can_retire: bool,
 }
 
@@ -91,12 +93,15 @@ pub struct FirstDecision {
     pub version: i32,
     /// What was decided or, if the merge did not say, the proposal's reason. Can be empty.
     pub summary: String,
+    /// Who wrote those words, as [`super::credit`] says it. Empty without words, or if an import accepted the text.
+    pub credit: String,
     /// Whose approvals counted.
     pub approvers: Vec<Person>,
     /// Who wrote the merged revision.
     pub authors: Vec<Person>,
     /// The asked reviewers whose verdict the merge did not wait for.
     pub awaited: Vec<Person>,
+    pub waivers: Vec<Waiver>,
     /// Whether an import or a move accepted it, and no review.
     pub imported: bool,
     #[serde(with = "time::serde::rfc3339")]
@@ -113,16 +118,19 @@ pub struct Amendment {
     pub title: String,
     /// What changed and why or, if the merge did not say, the proposal's reason. Can be empty.
     pub summary: String,
+    /// Who wrote those words, as [`super::credit`] says it. Empty without words, or if an import accepted the text.
+    pub credit: String,
     /// Who proposed it.
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// Whose approvals counted. Only the newest amendment has them.
+    /// Whose approvals counted.
     pub approvers: Vec<Person>,
-    /// Who wrote the merged revision. Only the newest amendment has them.
+    /// Who wrote the merged revision.
     pub authors: Vec<Person>,
-    /// The asked reviewers whose verdict the merge did not wait for. Only the newest amendment has them.
+    /// The asked reviewers whose verdict the merge did not wait for.
     pub awaited: Vec<Person>,
+    pub waivers: Vec<Waiver>,
 }
 
 impl Amendment {

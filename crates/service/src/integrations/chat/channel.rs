@@ -53,8 +53,13 @@ fn compose(news: &News, links: &Links, team: &str) -> Option<Paragraph> {
         }
         MERGED => {
             let version = news.version?;
+            let credit = match (&news.summary, news.is_corrected) {
+                (None, _) => String::new(),
+                (Some(_), false) => format!(" Summary by {actor}:"),
+                (Some(_), true) => " Its summary, which was corrected since:".into(),
+            };
             let text = format!(
-                "{actor} merged revision {}. {}",
+                "{actor} merged revision {}. {}{credit}",
                 news.revision?,
                 notice.unwrap_or_else(|| describe_merge(&news.standing, version))
             );

@@ -1,9 +1,8 @@
 //! Lists the files of an export: first the designs, then the files that are none, the index, and last the attachments.
 
 use api::archives::{ExportFiles, ExportedFile, ExportedFiles};
-use archive::export::{self, IndexLine, Record};
+use archive::export::{self, IndexLine};
 use async_trait::async_trait;
-use data_encoding::HEXLOWER;
 use db::sources::InventoryRow;
 use model::account::Caller;
 use model::decision::FollowUp;
@@ -92,30 +91,8 @@ impl Service {
         let text = export::with_note(file_format(row.format)?.restore(&side.markdown), row.path.is_some(), &standing, &follow_ups);
         add_text(files, &path, &text, &side.pictures);
         for &version in standing.versions.iter().filter(|version| **version <= row.version) {
-            let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
-            self.anonymise_deleted(&mut decision).await?;
-            let risks = self.list_risks(design, Some(version)).await?;
-            let current_summary = self.find_summary(design, version).await?;
-            let corrections = self.list_corrections((design, version), decision.summary.as_deref(), current_summary.as_ref()).await?;
-            let text = export::decision(&Record {
-                standing: &standing,
-                corrections: &corrections,
-                current_summary: current_summary.as_ref(),
-                number: row.number,
-                version,
-                title: &decision.title,
-                path: &path,
-                summary: decision.summary.as_deref().unwrap_or(&decision.why),
-                authors: &decision.authors,
-                votes: &decision.votes,
-                risks: &risks,
-                open: &decision.risks,
-                by: &decision.by,
-                at: decision.at,
-                content_hash: &HEXLOWER.encode(&decision.content_hash),
-                pictures_hash: decision.pictures_hash.as_ref().map(|hash| HEXLOWER.encode(hash)).as_deref(),
-                imported: decision.imported.as_ref(),
-            });
+            let (decision, _) = self.load_decision((design, row.number), version, standing.clone()).await?;
+            let text = export::decision(decision, &path);
             files.push(ExportedFile { path: export::decision_path(row.number, version), text: Some(text), picture: None });
         }
         Ok(())

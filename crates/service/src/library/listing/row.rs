@@ -50,9 +50,10 @@ impl RowWriter<'_> {
             DesignState::Proposed => None,
             _ => open_proposals(&row.link, line, statuses, design.standing.end.is_some()),
         };
+        let disagreed = design.standing.say_disagreed().map(RowNote::Plain);
         ListedRow {
             line: Words::Plain(truncate_quote(&words, MAX_LINE_CHARS)),
-            notes: note.into_iter().chain(design.overdue.then_some(RowNote::RecheckOverdue)).collect(),
+            notes: disagreed.into_iter().chain(note).chain(design.overdue.then_some(RowNote::RecheckOverdue)).collect(),
             ..row
         }
     }

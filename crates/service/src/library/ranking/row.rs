@@ -73,6 +73,9 @@ impl RowWriter<'_> {
                 row.design.hits.push(hit);
             }
         }
+        if let (None, Some(disagreed)) = (&row.comment, row.design.standing.say_disagreed()) {
+            render::escape::content(&mut row.detail_html, &format!(" {disagreed}"));
+        }
         row
     }
 

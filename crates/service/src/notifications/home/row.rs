@@ -120,14 +120,16 @@ impl Listed<'_> {
     fn say_what_holds(&self) -> String {
         let (standing, is_news) = (&self.row.standing, self.news_of_design().is_some());
         let is_newest = self.row.version == Some(standing.version);
-        quote(&match &standing.words {
+        let words = quote(&match &standing.words {
             _ if standing.notice().is_some() => standing.line(),
             _ if is_news => format!("Built as approved. {}", standing.line()),
             // The row's title and time say already that these words are an amendment's.
             Some(LeadingWords { text, .. }) if is_newest => text.clone(),
             Some(LeadingWords { text, source: Source::Summary, .. }) => format!("Amended since. Now: {text}"),
             _ => standing.line(),
-        })
+        });
+        let disagreed = self.row.version.and_then(|version| standing.say_disagreed_with(version));
+        disagreed.map_or_else(|| words.clone(), |disagreed| format!("{words} {disagreed}").trim_start().to_owned())
     }
 
     fn add_turn(&self, row: &mut HomeRow, turn: InboxRow) {

@@ -51,7 +51,7 @@ impl News {
         let mut body = vec![Line::new(vec![Span::marked(&list_names([person]), Mark::Bold)])];
         body[0].spans.extend(tag.into_iter().flat_map(|tag| [Span::plain(" "), tag]));
         statements.dedup_by(|a, b| a.words == b.words);
-        body.extend(statements.iter().take(MAX_STATEMENTS).flat_map(|said| quote(&said.words, links)));
+        body.extend(statements.iter().take(MAX_STATEMENTS).flat_map(|said| statement_lines(said, links)));
         let mut rest = 0;
         for (is_point, limit) in [(true, MAX_POINTS), (false, MAX_COMMENTS)] {
             let mut remarks = self.remarks.iter().filter(|remark| remark.by == *person && remark.is_point == is_point);
@@ -68,6 +68,12 @@ impl News {
         }
         body
     }
+}
+
+/// A merge's summary gets a label, so that it cannot pass for the words of its writer's approval.
+fn statement_lines(said: &Statement, links: &Links) -> Vec<Line> {
+    let label = said.is_summary.then(|| Line::new(vec![Span::plain("Summary of the decision:")]));
+    label.into_iter().chain(quote(&said.words, links)).collect()
 }
 
 fn more(words: &str, page: &str) -> Line {

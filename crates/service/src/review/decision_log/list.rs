@@ -100,6 +100,7 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
         from_html: filter.mark(&from.join(" · ")),
         author,
         summary_html: filter.mark(&summary),
+        disagreed: decision.version.and_then(|version| standing.say_disagreed_with(version)),
         risks: risks.saturating_sub(u32::try_from(decision.retired_risks).unwrap_or_default()),
         outcome: *outcome,
         stage: match decision.version {

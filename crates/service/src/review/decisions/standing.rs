@@ -5,11 +5,13 @@ use async_trait::async_trait;
 use db::decisions::DecisionBrief;
 use db::decode::former_member;
 use model::account::{Caller, Person};
-use model::decision::{Amendment, Decisions, FirstDecision, FollowUp};
+use model::decision::{Amendment, Decisions, FirstDecision, FollowUp, credit, waivers};
+use model::erasure::mask;
 use model::ids::{AccountId, DesignId, ThreadId};
 use model::role::Permission;
 use model::standing::Standing;
 
+use super::named_in_overrides;
 use super::words::FirstWords;
 use crate::access::Grant;
 use crate::discussion::threads::MAX_OPEN_THREADS;
@@ -51,6 +53,7 @@ impl Service {
         let mut decisions = db::decisions::list_briefs(&self.db, design, None).await?;
         // A merge may have come in between.
         decisions.retain(|decision| decision.version <= standing.version);
+        self.hide_former(&mut decisions).await?;
         let imported = db::sources::find_import_facts(&self.db, design).await?;
         let Some((first, later)) = decisions.split_first() else {
             return Ok(Decisions {
@@ -60,12 +63,9 @@ impl Service {
                 ..Decisions::default()
             });
         };
-        let approvers = self.load_approvers(first).await?;
-        let (authors, awaited) = (self.hide_former(&first.authors).await?, self.load_awaited(&first.awaited).await?);
-        let mut amendments: Vec<Amendment> = later.iter().rev().map(amendment).collect();
-        if let Some((newest, brief)) = amendments.first_mut().zip(later.last()) {
-            newest.approvers = self.load_approvers(brief).await?;
-            (newest.authors, newest.awaited) = (self.hide_former(&brief.authors).await?, self.load_awaited(&brief.awaited).await?);
+        let mut amendments = Vec::new();
+        for decision in later.iter().rev() {
+            amendments.push(amendment(decision, self.load_awaited(&decision.awaited).await?));
         }
         let is_writable = !standing.archived;
         let mut all_approvers = db::decisions::list_approvers(&self.db, design).await?;
@@ -77,15 +77,18 @@ impl Service {
             first: Some(FirstDecision {
                 version: first.version,
                 summary: first.summary.clone(),
-                approvers,
-                authors,
-                awaited,
+                credit: credit_of(first),
+                approvers: approvers(first),
+                authors: first.authors.clone(),
+                awaited: self.load_awaited(&first.awaited).await?,
+                waivers: waivers(&first.gate),
                 imported: first.imported,
                 at: first.at,
             }),
             refusal: None,
             imported,
             risks: self.load_risks(design, &decisions).await?,
+            disagreements: self.list_disagreements(design, None).await?,
             follow_ups: self.load_follow_ups(design, None).await?,
             amendments,
             summary: db::decisions::list_summaries(&self.db, design).await?.pop(),
@@ -94,26 +97,36 @@ impl Service {
         })
     }
 
-    /// Names are those of the merge, unless the account has been deleted.
-    async fn load_approvers(&self, decision: &DecisionBrief) -> sqlx::Result<Vec<Person>> {
-        self.hide_former(&decision.votes.iter().filter(|vote| vote.counted).map(|vote| vote.by.clone()).collect::<Vec<_>>()).await
-    }
-
     /// A deleted account still counts, because the merge did go ahead without somebody.
     pub(super) async fn load_awaited(&self, accounts: &[AccountId]) -> sqlx::Result<Vec<Person>> {
         if accounts.is_empty() {
             return Ok(Vec::new());
         }
-        let mut people = self.hide_former(&db::decisions::list_people(&self.db, accounts).await?).await?;
+        let mut people = db::decisions::list_people(&self.db, &db::accounts::filter_existing(&self.db, accounts).await?).await?;
         people.resize_with(accounts.len(), former_member);
         Ok(people)
     }
 
-    async fn hide_former(&self, people: &[Person]) -> sqlx::Result<Vec<Person>> {
-        let accounts: Vec<AccountId> = people.iter().filter_map(|person| person.id).collect();
+    /// Names are those of the merge, unless the account has been deleted or erased.
+    async fn hide_former(&self, decisions: &mut [DecisionBrief]) -> sqlx::Result<()> {
+        let mut named: Vec<(&mut Person, &[String])> = Vec::new();
+        for DecisionBrief { votes, authors, gate, erased_names, .. } in decisions {
+            let erased_names = erased_names.as_slice();
+            let people = votes.iter_mut().map(|vote| &mut vote.by).chain(authors).chain(gate.iter_mut().flat_map(named_in_overrides));
+            named.extend(people.map(|person| (person, erased_names)));
+        }
+        if named.is_empty() {
+            return Ok(());
+        }
+        let accounts: Vec<AccountId> = named.iter().filter_map(|(person, _)| person.id).collect();
         let existing = db::accounts::filter_existing(&self.db, &accounts).await?;
-        let shown = |person: &Person| if person.id.is_some_and(|id| existing.contains(&id)) { person.clone() } else { former_member() };
-        Ok(people.iter().map(shown).collect())
+        for (person, erased_names) in named {
+            if person.id.is_none_or(|account| !existing.contains(&account)) {
+                *person = former_member();
+            }
+            person.via = person.via.take().map(|via| mask(&via, "", erased_names));
+        }
+        Ok(())
     }
 
     /// With a `version`, it leaves out what is done and belongs to another.
@@ -136,16 +149,27 @@ impl Service {
     }
 }
 
-fn amendment(DecisionBrief { version, proposal, title, summary, proposer, at, .. }: &DecisionBrief) -> Amendment {
+fn amendment(decision: &DecisionBrief, awaited: Vec<Person>) -> Amendment {
     Amendment {
-        version: *version,
-        proposal: *proposal,
-        title: title.clone(),
-        summary: summary.clone(),
-        by: proposer.clone(),
-        at: *at,
-        approvers: Vec::new(),
-        authors: Vec::new(),
-        awaited: Vec::new(),
+        version: decision.version,
+        proposal: decision.proposal,
+        title: decision.title.clone(),
+        summary: decision.summary.clone(),
+        credit: credit_of(decision),
+        by: decision.proposer.clone(),
+        at: decision.at,
+        approvers: approvers(decision),
+        authors: decision.authors.clone(),
+        awaited,
+        waivers: waivers(&decision.gate),
     }
+}
+
+fn approvers(decision: &DecisionBrief) -> Vec<Person> {
+    decision.votes.iter().filter(|vote| vote.counted).map(|vote| vote.by.clone()).collect()
+}
+
+/// The words of an import or a move are Quorum's own.
+pub(super) fn credit_of(DecisionBrief { summary, summary_by, proposer, imported, .. }: &DecisionBrief) -> String {
+    if *imported || summary.is_empty() { String::new() } else { credit(summary_by.as_ref(), proposer) }
 }

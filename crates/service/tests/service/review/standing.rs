@@ -24,6 +24,7 @@ mod corrections;
 mod ending;
 mod exports;
 mod lives;
+mod record;
 mod reminders;
 mod summaries;
 
@@ -122,7 +123,10 @@ async fn an_editor_retires_a_risk_once_and_no_decision_changes(db: PgPool) {
     assert!(last.contains("risk_retired") && last.contains(&raised.to_string()), "{last}");
     let files = world.service.call(&world.vi, ExportFiles { team: SLUG.into(), design: Some(1), after: None }).await.unwrap().items;
     let exported = files.into_iter().find(|file| file.path == "quorum/D-1-v1.md").and_then(|file| file.text).unwrap();
-    assert!(exported.contains("- The disk fills\n  - Retired by Ada on") && exported.contains("\n- Nobody knows Rust\n"), "{exported}");
+    assert!(
+        exported.contains("raised by Bo: The disk fills\n  - Ada retired it on") && exported.contains("Ada: Nobody knows Rust\n"),
+        "{exported}"
+    );
 
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert!(!standing(&world, &world.ada).await.can_retire);

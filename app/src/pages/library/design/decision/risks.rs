@@ -5,32 +5,42 @@ use leptos::prelude::*;
 use model::decision::{Retirement, Risk};
 use model::invisible::spell_out;
 
+use super::retire_dialog::{Chosen, Retiring};
 use super::{heading, thread_link};
 use crate::backend;
-use crate::components::{Icon, Refetchable, Timestamp};
+use crate::components::{Icon, Refetchable, Timestamp, focus_first};
 use crate::pages::library::design::facts::LiveFacts;
 
-/// What the list shares with its dialog.
 #[derive(Clone, Copy)]
 pub(super) struct Risks {
-    pub team: StoredValue<String>,
+    team: StoredValue<String>,
     /// The design's number.
-    pub number: i32,
-    pub all: Refetchable<Vec<Risk>>,
-    /// The risk that the dialog was last opened for.
-    pub chosen: RwSignal<Option<Risk>>,
-    pub is_retiring: RwSignal<bool>,
-    can_retire: bool,
+    number: i32,
+    all: Refetchable<Vec<Risk>>,
+    /// `None` if the user may not retire risks.
+    retiring: Option<Retiring>,
+    refetch: Callback<()>,
 }
 
 impl Risks {
-    pub(super) fn new(team: &str, number: i32, first: Vec<Risk>, can_retire: bool) -> Self {
+    pub(super) fn new(team: &str, number: i32, first: Vec<Risk>, retiring: Option<Retiring>) -> Self {
         let team = StoredValue::new(team.to_owned());
         let all = Refetchable::new(first, move || {
             let standing = backend::call(GetStanding { team: team.get_value(), number });
             async move { standing.await.map(|standing| standing.risks) }
         });
-        Self { team, number, all, chosen: RwSignal::new(None), is_retiring: RwSignal::new(false), can_retire }
+        if let Some(Retiring { open, chosen }) = retiring {
+            Effect::new(move |was_retired: Option<bool>| {
+                let chosen = chosen.get().map(|chosen| chosen.id);
+                let is_retired = all.with(|all| all.iter().any(|risk| Some(risk.id) == chosen && risk.retired.is_some()));
+                // The button that opened the dialog has gone with its risk.
+                if was_retired == Some(false) && is_retired && !open.get_untracked() {
+                    focus_first("#decision-retired");
+                }
+                is_retired
+            });
+        }
+        Self { team, number, all, retiring, refetch: Callback::new(move |()| all.refetch()) }
     }
 
     /// Shows what others retire.
@@ -49,7 +59,7 @@ impl Risks {
     }
 
     /// Returns the address of the comments in which a risk was raised.
-    pub(super) fn link(self, risk: &Risk) -> Option<String> {
+    fn link(self, risk: &Risk) -> Option<String> {
         risk.thread.map(|thread| self.team.with_value(|team| thread_link(team, self.number, risk.proposal, thread)))
     }
 }
@@ -59,16 +69,18 @@ pub(super) fn risk_list(risks: Risks) -> AnyView {
     let retired = Signal::derive(move || risks.count_retired());
     let items = move || {
         let (standing, retired): (Vec<Risk>, Vec<Risk>) = risks.all.get().into_iter().partition(|risk| risk.retired.is_none());
-        standing.into_iter().chain(retired).map(|risk| item(risks, risk, unfolded)).collect::<Vec<AnyView>>()
+        standing.into_iter().chain(retired).map(|risk| item(risks, &risk, unfolded)).collect::<Vec<AnyView>>()
     };
     let heading = heading("Risks", "retired", retired, unfolded);
     view! { <div>{heading}<ul class="plain" aria-label="Risks">{items}</ul></div> }.into_any()
 }
 
-fn item(risks: Risks, risk: Risk, unfolded: RwSignal<bool>) -> AnyView {
+fn item(risks: Risks, risk: &Risk, unfolded: RwSignal<bool>) -> AnyView {
     let (words, is_retired) = (spell_out(&risk.words), risk.retired.is_some());
-    let label = format!("Retire “{words}”");
-    let words = match risks.link(&risk) {
+    let link = risks.link(risk);
+    let chosen = || Chosen { id: risk.id, noun: "risk", words: words.clone(), link: link.clone(), retired: risks.refetch };
+    let button = risks.retiring.filter(|_| !is_retired).map(|retiring| retiring.button(chosen()));
+    let words = match link {
         Some(link) => view! { <a href=link>{words}</a> }.into_any(),
         None => view! { <span>{words}</span> }.into_any(),
     };
@@ -78,12 +90,6 @@ fn item(risks: Risks, risk: Risk, unfolded: RwSignal<bool>) -> AnyView {
         let reason = (!reason.is_empty()).then(|| view! { <p class="retired-reason">{spell_out(&reason)}</p> });
         view! { <p class="muted">{format!("Retired by {} · ", by.name)} <Timestamp at/></p> {reason} }
     });
-    let retire = move |_| {
-        risks.chosen.set(Some(risk.clone()));
-        risks.is_retiring.set(true);
-    };
-    let button = (risks.can_retire && !is_retired)
-        .then(|| view! { <button type="button" class="button compact retire" aria-label=label on:click=retire>"Retire…"</button> });
     let icon = if is_retired { "check" } else { "triangle-alert" };
     view! {
         <li class:done=is_retired hidden=move || is_retired && !unfolded.get()>

@@ -22,9 +22,9 @@ pub(super) fn current_summary(top: Top, summary: &Summary) -> AnyView {
 
 /// `updating` opens the dialog, for those who may.
 pub(super) fn newest_amendment(top: Top, amendment: &Amendment, earlier: Option<Summary>, updating: Option<RwSignal<bool>>) -> AnyView {
-    let at = amendment.at;
+    let (at, credit) = (amendment.at, amendment.credit.clone());
     let lead = lead_view(
-        view! { <strong>"Amended " <Timestamp at/></strong> }.into_any(),
+        view! { <strong>"Amended " <Timestamp at/></strong> <span class="muted">{credit}</span> }.into_any(),
         &super::byline(&amendment.authors, &amendment.approvers, &amendment.awaited),
         top,
         amendment.words(),
@@ -32,7 +32,7 @@ pub(super) fn newest_amendment(top: Top, amendment: &Amendment, earlier: Option<
     let button = updating
         .map(|open| view! { <button type="button" class="button compact" on:click=move |_| open.set(true)>"Update summary…"</button> });
     let earlier = earlier.map(
-        |Summary { words, at, .. }| view! { <div><h2>"Earlier summary, as of " <Timestamp at/></h2> <p>{spell_out(&words)}</p></div> },
+        |Summary { words, by, at, .. }| view! { <div><h2>"Earlier summary, as of " <Timestamp at/> {format!(", by {}", by.signature())}</h2> <p>{spell_out(&words)}</p></div> },
     );
     let below = (earlier.is_some() || button.is_some()).then(|| view! { <div class="decision-earlier">{earlier} {button}</div> });
     (lead, below).into_any()

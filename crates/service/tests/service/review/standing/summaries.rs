@@ -65,7 +65,7 @@ async fn a_merge_rewrites_the_summary_and_retires_risks_on_the_record(db: PgPool
     let risk = standing(world, &world.vi).await.risks.remove(0);
     assert_eq!([risk.credit(), risk.retired.unwrap().reason], ["Raised by Bo, accepted by Ada", "Half the disk."]);
     let files = world.service.call(&world.vi, ExportFiles { team: SLUG.into(), design: Some(1), after: None }).await.unwrap().items;
-    assert!(files.last().unwrap().text.as_ref().unwrap().contains("We write once\n\nSummary by Ada"));
+    assert!(files.last().unwrap().text.as_ref().unwrap().contains("Summary by Ada. No approval covers it: We write once\n"));
     let log =
         world.service.call(&world.vi, ListDecisionRows { team: None, search: String::new(), status: None, after: None }).await.unwrap();
     assert_eq!(log.page.items.last().unwrap().summary_html, "Earlier summary: We write twice.");
