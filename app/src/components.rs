@@ -69,7 +69,7 @@ pub use settings::layout::{SettingFold, SettingGroup, SettingRow, SettingsFrame,
 pub use settings::saver::AskFirst;
 pub use settings::section::{loaded_section, section_view};
 pub use share::{ShareButton, ShareItem, SharePanel, SharePopover};
-pub use threads::card::{KindTag, first_words, kind_choice, kind_name, plain_words};
+pub use threads::card::{DisagreeForm, KindTag, first_words, kind_choice, kind_name, plain_words};
 pub use threads::margin::{MarginState, Permissions, ReadingAt, ThreadRail, ThreadedText, load_initial_diffs, load_places};
 pub use threads::outbox::{FailedActsNotice, FailedActsWarning, decode_outgoing, encode_outgoing};
 pub use threads::suggested_edit::suggested_edits;

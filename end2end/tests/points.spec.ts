@@ -178,6 +178,7 @@ test('a blocking point leaves the next comment plain, and approving warns of it 
   await form.getByRole('radio', { name: /^Approve/ }).check()
   const resolve = form.getByRole('checkbox', { name: 'Resolve my open comment' })
   const warning = form.getByText('A blocking comment of yours stays open after this approval.')
+  await expect(form.getByText('It is blocking, and you have not checked it.')).toBeVisible()
   await resolve.uncheck()
   await expect(warning).toBeVisible()
   await expect(button(form, 'Approve')).toBeVisible()

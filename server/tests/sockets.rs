@@ -278,6 +278,7 @@ async fn a_merge_without_the_later_edits_leaves_an_editors_text_alone_and_refuse
         summary: String::new(),
         sent: None,
         resolve_own: false,
+        disagreement: String::new(),
         as_point: false,
     };
     service.call(&fixture.admin.caller(), approval).await.unwrap();
@@ -330,6 +331,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

@@ -31,8 +31,11 @@ impl Api {
         self.post(&format!("/threads/{thread}/comments"), reply).await
     }
 
-    /// Takes the id of a thread or of a reply.
-    pub(crate) async fn withdraw(&self, id: Uuid) -> Result<()> {
+    /// Takes the id of a thread or of a reply, or that of a thread whose `disagreement` is to be withdrawn.
+    pub(crate) async fn withdraw(&self, id: Uuid, disagreement: bool) -> Result<()> {
+        if disagreement {
+            return self.request(Method::DELETE, &format!("/threads/{id}/disagreement"), None, None).await.map(drop);
+        }
         match self.request(Method::DELETE, &format!("/threads/{id}"), None, None).await {
             Err(error) if error.code == "not-found" => self.request(Method::DELETE, &format!("/comments/{id}"), None, None).await.map(drop),
             done => done.map(drop),

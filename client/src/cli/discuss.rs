@@ -54,16 +54,19 @@ pub struct Reply {
     /// Answer that you will not do it
     #[arg(long, conflicts_with = "done")]
     wont_do: bool,
+    /// Disagree, but go ahead, after your point was declined. This resolves the thread, and the decision keeps your words
+    #[arg(long, conflicts_with_all = ["done", "wont_do"])]
+    disagree: bool,
     /// Changed words outside the quoted passage that are part of this answer. Repeat the option for each change
     #[arg(long = "change", value_name = "QUOTE", requires = "done")]
     changes: Vec<String>,
 }
 
-pub async fn reply(connection: &Connection, Reply { point, words, done, wont_do, changes }: Reply) -> Result<Output> {
+pub async fn reply(connection: &Connection, Reply { point, words, done, wont_do, disagree, changes }: Reply) -> Result<Output> {
     let (api, Point { thread, about, .. }) = find_point(connection, point)?;
-    let outcome = done.then_some("done").or(wont_do.then_some("wont_do"));
+    let outcome = done.then_some("done").or(wont_do.then_some("wont_do")).or(disagree.then_some("disagree"));
     let comment = api.reply(thread, &read_words(words)?, outcome, &changes).await?;
-    let lead = format!("{} point {point} ({about}).", if done || wont_do { "Answered" } else { "Replied to" });
+    let lead = format!("{} point {point} ({about}).", if outcome.is_some() { "Answered" } else { "Replied to" });
     Ok(Output::new(report::replied(&lead, &comment), comment))
 }
 
@@ -157,15 +160,18 @@ pub struct Withdraw {
     subject: String,
     /// The id that was printed for the thread or the reply, or a point's number
     id: String,
+    /// Withdraw only your disagreement in this thread
+    #[arg(long)]
+    disagreement: bool,
 }
 
-pub async fn withdraw(connection: &Connection, Withdraw { subject, id }: Withdraw) -> Result<Output> {
+pub async fn withdraw(connection: &Connection, Withdraw { subject, id, disagreement }: Withdraw) -> Result<Output> {
     let subject = Subject::find(connection, &subject).await?;
     let id = match id.parse() {
         Ok(number) => subject.checkout()?.point(number)?.thread,
         Err(_) => id.parse().map_err(|_| Error::usage(format!("“{id}” is neither an id nor a point's number.")))?,
     };
-    subject.api.withdraw(id).await?;
+    subject.api.withdraw(id, disagreement).await?;
     Ok(Output::new("Withdrawn.", json!({ "id": id })))
 }
 

@@ -142,9 +142,9 @@ fn drafting() -> Vec<Tool> {
     let answer = tool(
         "answer",
         "Reply to a point (a thread). Set `outcome` to mark it done or declined, or `accept` to apply its suggestion. Whoever raised the \
-         point resolves it.",
+         point resolves it, or goes ahead with `disagree`.",
         json!({
-            "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do"] },
+            "thread": text("The thread's id"), "body": text("Markdown"), "outcome": { "type": "string", "enum": ["done", "wont_do", "disagree"] },
             "accept": { "type": "integer", "description": "To accept the suggestion, give the edition number that `points` shows" },
             "changes": {
                 "type": "array", "items": string,
@@ -153,7 +153,12 @@ fn drafting() -> Vec<Tool> {
         }),
         &["thread"],
     );
-    let withdraw = tool("withdraw", "Withdraw your own thread or reply, if nobody has answered it yet.", json!({ "id": string }), &["id"]);
+    let withdraw = tool(
+        "withdraw",
+        "Withdraw your own thread or reply, if nobody has answered it yet.",
+        json!({ "id": string, "disagreement": flag("Only your disagreement in this thread") }),
+        &["id"],
+    );
     vec![writing(create, false), writing(edit, true), writing(comment, false), writing(answer, true), writing(withdraw, true)]
 }
 

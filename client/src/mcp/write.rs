@@ -102,10 +102,12 @@ fn whole_id<'de, D: Deserializer<'de>>(id: D) -> std::result::Result<Uuid, D::Er
 pub struct Withdraw {
     #[serde(deserialize_with = "whole_id")]
     id: Uuid,
+    #[serde(default)]
+    disagreement: bool,
 }
 
-pub async fn withdraw(api: &Api, Withdraw { id }: Withdraw) -> Result<String> {
-    api.withdraw(id).await?;
+pub async fn withdraw(api: &Api, Withdraw { id, disagreement }: Withdraw) -> Result<String> {
+    api.withdraw(id, disagreement).await?;
     Ok("Withdrawn.".into())
 }
 

@@ -8,7 +8,7 @@ use api::proposals::SendForReview;
 use api::reviews::{GetGate, GetReviewBoard, SubmitReview};
 use api::suggestions::Suggest;
 use api::teams::ChangePolicy;
-use api::threads::{PublishDraft, StartThread};
+use api::threads::{PostReply, PublishDraft, StartThread};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use bus::Bus;
@@ -21,7 +21,7 @@ use model::ids::{AccountId, GroupId, ProposalId, ReviewId, TeamId, ThreadId};
 use model::policy::Policy;
 use model::review::Verdict;
 use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
-use model::thread::{Kind, NewThread, ThreadTarget};
+use model::thread::{Kind, NewThread, Outcome, ThreadTarget};
 use platform::clock::{Clock, fresh_id};
 use platform::public_url::PublicUrl;
 use rooms::{AnchorRange, Limits, ServerEdit, TextChange};
@@ -148,7 +148,16 @@ impl World {
         self.service
             .call(
                 who,
-                SubmitReview { proposal, revision, verdict, summary: String::new(), sent: None, resolve_own: false, as_point: false },
+                SubmitReview {
+                    proposal,
+                    revision,
+                    verdict,
+                    summary: String::new(),
+                    sent: None,
+                    resolve_own: false,
+                    disagreement: String::new(),
+                    as_point: false,
+                },
             )
             .await
     }
@@ -161,6 +170,11 @@ impl World {
         let place = ThreadTarget::Offsets { seq: reading.seq, from, to };
         let new = NewThread { proposal, place, quote: quote.into(), kind, body: "Why?".into(), draft: false };
         self.service.call(who, StartThread { id: None, thread: new }).await.unwrap()
+    }
+
+    /// Posts Done, Won't do or a disagreement at once, as a program does.
+    pub async fn answer(&self, who: &Caller, thread: ThreadId, outcome: Outcome, body: &str) -> Result<api::points::Posted> {
+        self.service.call(who, PostReply { thread, body: body.into(), outcome: Some(outcome), once: false, changes: Vec::new() }).await
     }
 
     /// Builds a suggested edit, as the editor does.

@@ -140,6 +140,8 @@ fn thread_rows() -> Vec<Row> {
         post("/proposals/{id}/points", Discuss, "invalid points", |ids| (ids.proposal.clone(), json!({ "points": [] }))),
         send(Method::DELETE, "/threads/{thread}", BeAuthor, "done", |ids| (ids.thread.clone(), json!({}))),
         send(Method::DELETE, "/comments/{comment}", BeAuthor, "done", |ids| (ids.comment.clone(), json!({}))),
+        post("/threads/{thread}/comments", Judge, "invalid body", |ids| (ids.thread.clone(), json!({ "outcome": "disagree" }))),
+        send(Method::DELETE, "/threads/{thread}/disagreement", Judge, "conflict no-disagreement", |ids| (ids.thread.clone(), json!({}))),
         post("/threads/{thread}/resolve", Judge, "done", |ids| (ids.thread.clone(), json!({ "resolved": false }))),
         post("/threads/{thread}/accept", Write, "conflict no-suggestion", |ids| (ids.thread.clone(), json!({ "edition": 1 }))),
         post("/threads/{thread}/reject", Write, "conflict no-suggestion", |ids| (ids.thread.clone(), json!({ "edition": 1 }))),

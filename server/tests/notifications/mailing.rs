@@ -184,6 +184,7 @@ async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )
@@ -209,6 +210,7 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

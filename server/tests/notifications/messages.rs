@@ -66,6 +66,7 @@ impl Scene {
             summary: summary.into(),
             sent: None,
             resolve_own: false,
+            disagreement: String::new(),
             as_point: false,
         };
         self.service.call(who, review).await.unwrap()

@@ -245,6 +245,7 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

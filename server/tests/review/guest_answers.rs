@@ -58,6 +58,7 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

@@ -100,6 +100,7 @@ async fn the_same_person_gets_the_account_in_place_of_the_old_subject_and_later_
                     summary: String::new(),
                     sent: None,
                     resolve_own: false,
+                    disagreement: String::new(),
                     as_point: false,
                 },
             )

@@ -59,6 +59,7 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
                     summary: String::new(),
                     sent: None,
                     resolve_own: false,
+                    disagreement: String::new(),
                     as_point: false,
                 },
             )

@@ -22,6 +22,7 @@ use leptos::web_sys::Element;
 use model::thread::{Kind, Outcome, Thread};
 
 use self::actions::CardActions;
+pub use self::actions::DisagreeForm;
 use self::attach::AttachHere;
 use self::comment::CommentView;
 pub use self::kind::{kind_choice, kind_name};

@@ -15,7 +15,7 @@ use time::Date;
 use self::answers::{Created, ThreadList};
 use crate::input;
 use crate::points::Posted;
-use crate::rest::Route::{Get, Patch, Post};
+use crate::rest::Route::{Delete, Get, Patch, Post};
 use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
@@ -51,7 +51,8 @@ operations! {
         rpc: "/rpc/threads/keep_reply", continue_as: true, limit: LongForm;
 
     /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. Only "Done" needs no body.
-    /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
+    /// A disagreement is posted at once. Role: editor, or for "not yet" and "disagree" the commenter who started the thread.
+    /// Conflicts: as for [`DraftReply`], and `resolved`, `undecided`, `not-declined`, `disagreed`.
     AnswerPoint {
         id: Option<CommentId>,
         thread: ThreadId,
@@ -65,6 +66,18 @@ operations! {
         changes: ChangeChoice,
     } -> CommentId,
         rpc: "/rpc/threads/answer_point", continue_as: true, limit: LongForm;
+
+    /// Makes the caller's disagreement a plain reply. Its thread stays resolved. Role: commenter. Conflicts: `no-disagreement`, `not-open`.
+    #[derive(ToSchema)]
+    WithdrawDisagreement {
+        /// The thread's id
+        #[schema(value_type = Uuid)]
+        thread: ThreadId,
+    } -> (), rpc: "/rpc/threads/withdraw_disagreement", continue_as: true, rest: {
+        route: Delete("/threads/{thread}/disagreement"), id: "withdraw_disagreement", tag: "threads",
+        summary: "Withdraw your disagreement before the merge. Its words stay as a plain reply, and the thread stays resolved.",
+        conflicts: Some("`no-disagreement`; `not-open`; `archived`"),
+    };
 
     /// Lists the live text's changes outside a thread's passage, with those ticked that a Done would carry. The `choice` alters what
     /// the caller's unsent Done carries, if they have one. Changes nothing. Role: editor.
@@ -134,7 +147,7 @@ operations! {
     } -> (), rpc: "/rpc/threads/resolve", continue_as: true, rest: {
         route: Post("/threads/{thread}/resolve"), id: "resolve_thread", tag: "threads",
         summary: "Resolve or reopen a thread. This also ticks off a follow-up. Before the merge, only its starter can resolve a blocking thread.",
-        conflicts: Some("`undecided`: accept or reject the suggestion; `not-open`; `archived`"),
+        conflicts: Some("`undecided`: accept or reject the suggestion; `disagreed`: its starter's disagreement stands; `not-open`; `archived`"),
     };
 
     /// Assigns a thread to a member, or back to the authors. Role: editor. Conflicts: `resolved`.
@@ -185,7 +198,7 @@ operations! {
         ),
     };
 
-    /// [`Reply`], or an author's answer that is posted at once. Role: commenter, or editor with an outcome. Conflicts: also `resolved`.
+    /// [`Reply`], or an answer that is posted at once. Role: commenter, or editor for "done" and "won't do". Conflicts: also `resolved`.
     #[derive(ToSchema)]
     #[schema(as = NewReply, description = "A reply in a thread.")]
     PostReply {
@@ -197,6 +210,8 @@ operations! {
         body: String,
         /// `done` or `wont_do` answers the point. The thread stays open for the person who raised it. After the merge, `done` answers a
         /// follow-up and ticks it off.
+        /// After `wont_do` or a rejected suggestion, that person can say `disagree`. This resolves the thread, and the decision keeps
+        /// the `body`, of at most 500 characters.
         #[serde(default)]
         #[schema(value_type = Option<enums::ReplyOutcomes>, inline)]
         outcome: Option<Outcome>,
@@ -212,7 +227,7 @@ operations! {
         route: Post("/threads/{thread}/comments"), id: "reply", tag: "threads",
         summary: "Reply in a thread, or answer its point.",
         answer: Answer::json::<Self, Posted>(201, "The comment"),
-        conflicts: Some("`change-not-found`; `ambiguous-change`; `resolved`; `too-many-comments`; `not-open`; `archived`"),
+        conflicts: Some("`change-not-found`; `ambiguous-change`; `resolved`; `not-declined`; `disagreed`; `too-many-comments`; `not-open`; `archived`"),
     };
 }
 

@@ -59,9 +59,12 @@ operations! {
         /// When that revision was sent, in Unix time. If given, a revision that got the number after a restore from a backup is refused.
         sent: Option<i64>,
         /// With an approval, also resolves the open points that the reviewer started, except undecided suggestions and those published now.
-        /// Follow-ups and parked points stay open, and stop blocking.
+        /// Follow-ups, parked points and points that were answered with `wont_do` stay open, and stop blocking.
         #[serde(default)]
         resolve_own: bool,
+        /// With an approval: what the reviewer disagrees with, in at most 500 characters. The decision keeps it.
+        #[serde(default)]
+        disagreement: String,
         /// Whether the summary of a request for changes also becomes a point, and a later summary a reply to that point.
         #[serde(default)]
         #[schema(ignore)]

@@ -46,22 +46,23 @@ operations! {
         answer: Answer::json::<Self, DesignStanding>(200, "What holds today"),
     };
 
-    /// Records that a risk no longer applies, and resolves its thread. The decision stays as it is. Role: editor. Conflicts: `retired`.
+    /// Records that a risk or a disagreement no longer applies, and resolves a risk's thread.
+    /// The decision stays as it is. Role: editor. Conflicts: `retired`.
     #[derive(ToSchema)]
-    #[schema(as = Retiring, description = "Why a risk no longer applies.")]
+    #[schema(as = Retiring, description = "Why a risk or a disagreement no longer applies.")]
     RetireRisk {
         /// The team's slug
         team: String,
         /// 12 for design D-12
         number: i32,
-        /// The risk's id
+        /// The id of the risk or of the disagreement
         #[schema(value_type = Uuid)]
         risk: RiskId,
         /// Plain text of at most 500 characters.
         reason: String,
     } -> (), rpc: "/rpc/designs/retire_risk", continue_as: true, rest: {
         route: Post("/teams/{slug}/designs/{number}/risks/{risk}/retire"), id: "retire_risk", tag: "decisions",
-        summary: "Record that a risk no longer applies. This cannot be undone.",
+        summary: "Record that a risk or a disagreement no longer applies. This cannot be undone.",
         conflicts: Some("`retired`: somebody has retired it already; `archived`"),
     };
 

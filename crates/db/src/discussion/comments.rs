@@ -11,7 +11,7 @@ use crate::decode::{parse_enum, person};
 
 mod disagreements;
 
-pub use disagreements::{DisagreementRow, list_disagreements};
+pub use disagreements::{DisagreementRow, has_disagreement, list_disagreements, withdraw_disagreement};
 
 pub struct NewComment<'a> {
     pub id: CommentId,

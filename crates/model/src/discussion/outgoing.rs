@@ -12,7 +12,7 @@ use crate::ids::ThreadId;
 use crate::selection::Selection;
 use crate::thread::{ChangeChoice, Comment, Kind, Outcome, Round, Thread};
 
-/// A `draft` waits for the user's review. An answer is always a draft.
+/// A `draft` waits for the user's review. An answer is a draft, unless it is a disagreement.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Act {
     Start {

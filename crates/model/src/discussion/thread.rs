@@ -13,7 +13,7 @@ pub use choices::{Choices, KeptChoice};
 pub use drafts::describe_drafts;
 pub use ending::{Conclusion, Ending, PointFacts, Statement};
 pub use place::{Blocks, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
-pub use point::{Outcome, PointState, Round};
+pub use point::{Outcome, PointState, Round, is_declined};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 pub use turn::TurnState;

@@ -196,6 +196,9 @@ pub enum ThreadHandover {
     Answered,
     /// The answer was not good enough.
     Reopened,
+    /// Its starter disagrees, but lets the design go ahead.
+    Disagreed,
+    DisagreementWithdrawn,
 }
 
 /// What is left of an accepted version's arrival when no conflict is open: the proposal needs a new revision.

@@ -17,6 +17,7 @@ pub(crate) mod blocking;
 mod chosen_ids;
 mod conclude;
 mod context;
+pub(crate) mod disagree;
 pub(crate) mod drafts;
 mod edit;
 pub(crate) mod endings;

@@ -41,6 +41,7 @@ fn entry(design_path: &str, row: HistoryRow) -> HistoryEntry {
     let link = match event {
         Event::Merged { version, .. }
         | Event::RiskRetired { version, .. }
+        | Event::DisagreementRetired { version, .. }
         | Event::Summarised { version, .. }
         | Event::SummaryCorrected { version, .. } => Some(format!("{design_path}/decisions/{version}")),
         _ => tab("read"),

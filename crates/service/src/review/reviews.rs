@@ -5,17 +5,20 @@ use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::inbox::DoneFilter;
 use model::account::Caller;
+use model::decision::MAX_WORDS;
 use model::gate::{Gate, RequirementName};
 use model::ids::{AccountId, ProposalId, ReviewId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
-use model::input::markdown_fields;
+use model::input::{markdown_fields, text_fields};
 use model::proposal::ProposalState;
 use model::review::Verdict;
 use model::role::Permission;
+use model::thread::Outcome;
 use platform::clock::fresh_id;
 use sqlx::{PgConnection, PgExecutor};
 
 use crate::access::Grant;
+use crate::discussion::threads::disagree::add_to_approval;
 use crate::discussion::threads::publish::publish_drafts;
 use crate::discussion::threads::resolve::resolve_own_points;
 use crate::discussion::threads::summaries::post_summary;
@@ -46,6 +49,8 @@ struct NewVerdict<'a> {
     resolve_own: bool,
     /// The summary as a comment, if it is to be posted as one too.
     comment: Option<String>,
+    /// What an approver disagrees with, as a comment.
+    disagreement: Option<String>,
 }
 
 #[async_trait]
@@ -59,7 +64,7 @@ impl Handle<GetGate> for Service {
 #[async_trait]
 impl Handle<SubmitReview> for Service {
     async fn handle(&self, caller: &Caller, review: SubmitReview) -> Result<ReviewId> {
-        let SubmitReview { proposal, revision, verdict, summary, sent, resolve_own, as_point } = review;
+        let SubmitReview { proposal, revision, verdict, summary, sent, resolve_own, disagreement, as_point } = review;
         if let Some(sent) = sent {
             self.require_same_revision(caller, proposal, revision, sent).await?;
         }
@@ -67,15 +72,27 @@ impl Handle<SubmitReview> for Service {
         let grant = self.authorize_proposal(caller, proposal, permission).await?;
         let summary = markdown_fields::optional("summary", &summary)?;
         let comment = if as_point && !summary.is_empty() { Some(self.prepare_comment(grant.team, summary).await?) } else { None };
-        self.publish_review(caller, grant, proposal, NewVerdict { revision, verdict, summary, carried_from: None, resolve_own, comment })
-            .await
+        let disagreement = self.prepare_disagreement(grant, verdict, &disagreement).await?;
+        let new = NewVerdict { revision, verdict, summary, carried_from: None, resolve_own, comment, disagreement };
+        self.publish_review(caller, grant, proposal, new).await
     }
 }
 
 impl Service {
+    async fn prepare_disagreement(&self, grant: Grant, verdict: Verdict, words: &str) -> Result<Option<String>> {
+        if words.trim().is_empty() {
+            return Ok(None);
+        }
+        if verdict != Verdict::Approve {
+            return Err(Error::invalid("disagreement", "Only an approval can have a disagreement. Put your words in the summary."));
+        }
+        text_fields::limited("disagreement", &render::strip_markup(markdown_fields::required("disagreement", words)?), MAX_WORDS)?;
+        self.prepare_answer(grant.team, Some(Outcome::Disagree), words).await.map(Some)
+    }
+
     /// Publishes a verdict together with the caller's drafts.
     async fn publish_review(&self, caller: &Caller, grant: Grant, proposal: ProposalId, new: NewVerdict<'_>) -> Result<ReviewId> {
-        let NewVerdict { revision, verdict, summary, carried_from, resolve_own, comment } = new;
+        let NewVerdict { revision, verdict, summary, carried_from, resolve_own, comment, disagreement } = new;
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = require_reviewable(&mut change.tx, caller, &context, revision).await?;
         if verdict == Verdict::Approve
@@ -115,6 +132,9 @@ impl Service {
         let (comments, suggestions) = (nonzero(unread.comments + drafts.comments), nonzero(unread.suggestions + drafts.suggestions));
         let detail = InboxDetail { revision: Some(revision), verdict: Some(verdict), comments, suggestions, ..InboxDetail::default() };
         change.notify(&authors, change.notification(proposal, InboxReason::Verdict, &detail)).await?;
+        if let Some(body) = disagreement {
+            add_to_approval(&mut change, &context, revision, &body).await?;
+        }
         change.commit().await?;
         Ok(id)
     }

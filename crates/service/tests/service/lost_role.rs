@@ -129,7 +129,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     suggest_unsent: SuggestUnsent { proposal: scene.proposal, changes: scene.unsent().await };
 
     submit_review: SubmitReview {
-        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false, as_point: false };
+        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false, disagreement: String::new(), as_point: false };
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
     nudge: Nudge { proposal: scene.proposal }, after scene.own_approval();
@@ -166,6 +166,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     resolve_thread: ResolveThread { thread: scene.id("threads").await, resolved: true }, after scene.own_thread();
     dismiss_thread: api::threads::DismissThread { thread: scene.id("threads").await, revision: 1, reason: "Away.".into() },
         after scene.world.start_thread(&scene.world.bo, scene.proposal, "twice", Blocking);
+    disagree: AnswerPoint::new(scene.id("threads").await, Outcome::Disagree, "No."), after scene.declined_thread();
+    withdraw_disagreement: api::threads::WithdrawDisagreement { thread: scene.id("threads").await }, after scene.own_disagreement();
     assign_thread: AssignThread { thread: scene.id("threads").await, to: Some(scene.world.cy.account) }, after scene.own_thread();
     discard_draft: DiscardDraft { thread: scene.id("drafts").await }, after scene.own_draft();
     publish_draft: PublishDraft { thread: scene.id("drafts").await }, after scene.own_draft();

@@ -300,6 +300,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::threads::Reply>(),
     Entry::of::<api::threads::ResolveThread>(),
     Entry::of::<api::threads::DismissThread>(),
+    Entry::of::<api::threads::WithdrawDisagreement>(),
     Entry::of::<api::threads::SetThreadKind>(),
     Entry::of::<api::threads::StartThread>(),
     Entry::of::<api::timelines::GetPassageAuthors>(),

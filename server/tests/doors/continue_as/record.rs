@@ -36,6 +36,7 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
         summary: String::new(),
         sent: None,
         resolve_own: true,
+        disagreement: String::new(),
         as_point: false,
     };
     post_as(&nora.browser, jonas, &review).await.assert_ok();

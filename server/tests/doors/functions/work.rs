@@ -230,6 +230,7 @@ fn threads() -> Vec<Row> {
         function("threads/wordings", Read, "shows Why kestrels?", |ids| form(&[("comment", &ids.comment)])),
         function("threads/react", Discuss, "done", |ids| Body::Json(json!({ "comment": ids.comment, "reaction": "eyes", "on": true }))),
         // Only the thread's author or an admin.
+        function("threads/withdraw_disagreement", Discuss, "conflict no-disagreement", |ids| form(&[("thread", &ids.thread)])),
         function("threads/dismiss", Administer, "invalid reason", |ids| {
             form(&[("thread", &ids.thread), ("revision", "1"), ("reason", "")])
         }),

@@ -38,6 +38,7 @@ pub async fn add_neighbours(fixture: &Fixture) {
                     summary: String::new(),
                     sent: None,
                     resolve_own: false,
+                    disagreement: String::new(),
                     as_point: false,
                 },
             )

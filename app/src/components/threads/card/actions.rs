@@ -2,6 +2,7 @@
 
 mod answer;
 mod check;
+mod disagree;
 mod draft;
 
 use leptos::prelude::*;
@@ -10,6 +11,8 @@ use model::thread::{PointState, Thread};
 
 use self::answer::AnswerForm;
 use self::check::CheckButtons;
+pub use self::disagree::DisagreeForm;
+use self::disagree::DisagreementActions;
 use self::draft::DraftActions;
 use super::state::Card;
 use crate::components::threads::margin::MarginState;
@@ -28,9 +31,12 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     let is_written_in = move || margin.writing_in.get() == Some(thread.with_untracked(|thread| thread.id));
     let is_answering =
         Memo::new(move |before| thread.with(|thread| takes_answer(thread, state.get())) || (before == Some(&true) && is_written_in()));
+    let may_reconsider =
+        move || state.get() == PointState::Settled && margin.round.get().sent.is_some() && thread.with(Thread::is_started_by_caller);
     view! {
         <Show when=move || was_active.get() && is_answering.get() && may_answer()><AnswerForm thread/></Show>
         <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread is_active/></Show>
+        <Show when=move || is_active.get() && may_reconsider()><DisagreementActions thread/></Show>
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
     }
     .into_any()

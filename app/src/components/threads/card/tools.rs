@@ -43,6 +43,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
     let may_resolve = move || {
         thread.with(|thread| !thread.draft && !thread.is_open_suggestion())
+            && thread.with(|thread| thread.resolved.is_none() || thread.disagreement().is_none())
             && state.get() != PointState::ToCheck
             && !(is_locked() && is_open())
     };

@@ -46,6 +46,8 @@ pub(super) struct ProposalPageContext {
     pub summaries: RwSignal<Vec<Review>>,
     /// The summary of the user's own review, which both of its forms show.
     pub own_summary: FieldDraft,
+    /// What the user is adding to their approval as a disagreement.
+    pub own_disagreement: FieldDraft,
     /// The number of rows in "Decided before".
     pub decided_before: RwSignal<usize>,
     pub margin: MarginState,
@@ -99,6 +101,7 @@ impl ProposalPageContext {
             has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
             summaries: RwSignal::default(),
             own_summary: FieldDraft::new(page.with_untracked(|page| format!("review {}", page.id)), String::new()),
+            own_disagreement: FieldDraft::new(page.with_untracked(|page| format!("disagree {}", page.id)), String::new()),
             decided_before: RwSignal::new(0),
             margin: new_margin(page, Refetchable::shared(threads, threads_stale), account, choice),
             view,

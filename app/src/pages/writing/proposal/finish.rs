@@ -2,8 +2,10 @@
 
 mod carry_approval;
 mod decline;
+mod disagreements;
 mod form;
 mod in_list;
+mod own_points;
 mod unseen;
 mod unsent;
 mod warnings;

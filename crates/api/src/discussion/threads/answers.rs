@@ -125,7 +125,7 @@ pub struct CommentItem {
     pub by: PersonRef,
     /// Markdown. It can be empty if there is an outcome.
     pub body: String,
-    /// `done`, `wont_do` or `not_yet`; from a meeting `agreed`, `risk`, `follow_up` or `parked`.
+    /// `done`, `wont_do`, `not_yet` or `disagree`; from a meeting `agreed`, `risk`, `follow_up` or `parked`.
     pub outcome: Option<String>,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,

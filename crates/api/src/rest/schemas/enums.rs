@@ -42,7 +42,7 @@ choices!(Fates = Fate::ALL.map(|fate| json!(fate)), "What becomes of an open thr
 choices!(HitKinds, HitKind, "The part of the design that has the words.");
 choices!(IncompleteReasons, IncompleteReason, "`indexing` passes by itself. After `limit`, change the search or get the next page.");
 choices!(ProposalStates, ProposalState, "The proposal's state.");
-choices!(ReplyOutcomes = [Outcome::Done, Outcome::WontDo].map(Outcome::as_str), "An author's answer to a point.");
+choices!(ReplyOutcomes = [Outcome::Done, Outcome::WontDo, Outcome::Disagree].map(Outcome::as_str), "An answer to a point.");
 choices!(Resolutions = ["mine", "theirs", "new"], "Whose text stays.");
 choices!(ThreadKinds, Kind, "An open `blocking` thread prevents the merge.");
 choices!(Verdicts, Verdict, "After a `comment`, the request for review stays open.");

@@ -4,6 +4,7 @@ use model::account::Person;
 use model::ids::{ProposalId, ThreadId};
 use sqlx::PgExecutor;
 
+use crate::Writer;
 use crate::decode::person;
 
 pub struct DisagreementRow {
@@ -21,7 +22,8 @@ pub async fn list_disagreements(db: impl PgExecutor<'_>, proposal: ProposalId) -
         from threads
         join comments on comments.thread = threads.id and comments.outcome = 'disagree'
         left join accounts on accounts.id = comments.author
-        where threads.proposal = $1
+        -- a merge can move one to the accepted text as a risk
+        where threads.proposal = $1 or (threads.proposal is null and threads.origin = $1)
         order by comments.created_at, comments.id
         "#,
         proposal.0,
@@ -30,4 +32,18 @@ pub async fn list_disagreements(db: impl PgExecutor<'_>, proposal: ProposalId) -
     Ok(rows
         .map(|row| DisagreementRow { thread: ThreadId(row.thread), by: person(row.by, row.by_name).via(row.via), body: row.body })
         .collect())
+}
+
+pub async fn has_disagreement(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<bool> {
+    let query =
+        sqlx::query_scalar!(r#"select exists (select from comments where thread = $1 and outcome = 'disagree') as "found!""#, thread.0);
+    query.fetch_one(db).await
+}
+
+/// Leaves its words as a plain comment.
+pub async fn withdraw_disagreement(db: &mut Writer, thread: ThreadId) -> sqlx::Result<()> {
+    sqlx::query!("update comments set outcome = null where thread = $1 and outcome = 'disagree'", thread.0)
+        .execute(&mut **db)
+        .await
+        .map(drop)
 }

@@ -18,6 +18,7 @@ pub struct LaterRow {
     pub is_new: bool,
     /// Whether it is a suggestion that was accepted after the revision.
     pub is_accepted: bool,
+    pub has_disagreement: bool,
     /// What its Done answers carry, if one is unsent or was posted after the revision.
     pub done: Option<Vec<ChosenChange>>,
     /// The name of its starter, if it is blocking and was resolved on the strength of such a posted answer or acceptance. Whoever has
@@ -34,6 +35,7 @@ pub async fn list_after(db: impl PgExecutor<'_>, proposal: ProposalId, revision:
         passage: Passage { quote: row.quote, before: row.before, after: row.after, surroundings: row.surroundings.map(|json| json.0) },
         is_new: row.is_new,
         is_accepted: row.is_accepted,
+        has_disagreement: row.has_disagreement,
         done: row.done.map(|answers| answers.0.concat()),
         satisfied_objector: row.satisfied_objector,
     });

@@ -2,6 +2,7 @@
 select found.id as "id!", found.anchor_start as "start?", found.anchor_end as "end?", found.quote as "quote!",
     found.quote_before as "before!", found.quote_after as "after!", found.surroundings as "surroundings?: Json<Surroundings>",
     since.is_new as "is_new!", since.is_accepted as "is_accepted!", done.changes as "done?: Json<Vec<Vec<ChosenChange>>>",
+    exists (select from comments where thread = found.id and outcome = 'disagree') as "has_disagreement!",
     case when found.kind = 'blocking' and found.resolved_at > sent.created_at and (since.is_accepted or done.is_posted) and not exists (
         select from reviews
         where reviews.proposal = $1 and reviews.revision = $2 and reviews.account = found.created_by and reviews.verdict = 'approve'

@@ -15,6 +15,8 @@ with recursive ours (id, moved_to) as (
         select found[1]
         from jsonb_array_elements_text(
             jsonb_path_query_array(settled, '$[*].last.body') || jsonb_path_query_array(coalesce(outcomes, '[]'), '$[*].words')
+                || jsonb_path_query_array(coalesce(disagreements, '[]'), '$[*].words')
+                || jsonb_path_query_array(coalesce(disagreements, '[]'), '$[*].overruled.reason')
         ) as words, regexp_matches(words, (select pattern from mention), 'gi') as found
     )
     where design in (select id from ours)

@@ -60,6 +60,9 @@ with recursive ours (id, moved_to) as (
     union all
     select design, regexp_replace(outcome ->> 'words', plain, '', 'gi') from decisions, jsonb_array_elements(outcomes) as outcome, mention
     union all
+    select design, regexp_replace(concat_ws(E'\t', kept ->> 'words', kept -> 'overruled' ->> 'reason'), plain, '', 'gi')
+    from decisions, jsonb_array_elements(disagreements) as kept, mention
+    union all
     select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to', detail ->> 'changes', detail ->> 'words')
     from history
     union all

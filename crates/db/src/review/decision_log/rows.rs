@@ -104,7 +104,8 @@ pub async fn load_rows(
             case when proposals.number = 1 then import_facts(designs) end as "facts: Json<ImportFacts>",
             coalesce(decisions.risks, '[]') as "open!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
-            (select count(*) from retired_risks where design = designs.id and version = log.version) as "retired_risks!"
+            (select count(*) from retired_risks where design = designs.id and version = log.version
+                and not coalesce(decisions.disagreements, '[]') @> jsonb_build_array(jsonb_build_object('id', risk))) as "retired_risks!"
         from unnest($2::uuid[]) with ordinality as wanted (id, place)
         join proposals on proposals.id = wanted.id
         join designs on designs.id = proposals.design and readable(designs, $1)

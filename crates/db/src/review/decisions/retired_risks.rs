@@ -1,6 +1,6 @@
-//! The risks that no longer apply. A row is added once, and never updated.
+//! The risks and disagreements that no longer apply. A row is added once, and never updated.
 
-use model::decision::{Retirement, Risk};
+use model::decision::Retirement;
 use model::ids::{AccountId, DesignId, RiskId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
@@ -8,11 +8,11 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::person;
 
-/// Returns false if the risk was retired already.
+/// Returns false if it was retired already. `version` is the one whose merge kept it.
 pub async fn retire_risk(
     db: &mut Writer,
     design: DesignId,
-    risk: &Risk,
+    (risk, version): (RiskId, i32),
     reason: &str,
     by: AccountId,
     at: OffsetDateTime,
@@ -20,8 +20,8 @@ pub async fn retire_risk(
     let query = sqlx::query!(
         "insert into retired_risks (design, version, risk, reason, retired_by, at) values ($1, $2, $3, $4, $5, $6) on conflict do nothing",
         design.0,
-        risk.version,
-        risk.id.0,
+        version,
+        risk.0,
         reason,
         by.0,
         at,

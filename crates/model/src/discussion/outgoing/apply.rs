@@ -26,9 +26,13 @@ impl Outgoing {
                 let index = thread.comments.iter().take_while(|comment| *draft || !comment.draft).count();
                 thread.comments.insert(index, self.comment(me, at, *draft));
             }
-            (Act::Answer { .. }, Some(thread)) => {
+            (Act::Answer { outcome, .. }, Some(thread)) => {
+                let is_draft = *outcome != Outcome::Disagree;
                 thread.comments.retain(|comment| !comment.draft || !comment.mine || comment.outcome.is_none());
-                thread.comments.push(self.comment(me, at, true));
+                if !is_draft {
+                    (thread.resolved, thread.yours) = (Some(Resolution { by: me.clone(), at }), false);
+                }
+                thread.comments.push(self.comment(me, at, is_draft));
             }
             (Act::Resolve { resolved: true, .. }, Some(thread)) => {
                 thread.comments.retain(|comment| !comment.draft || comment.outcome != Some(Outcome::NotYet));

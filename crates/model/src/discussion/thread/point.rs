@@ -82,6 +82,15 @@ impl std::str::FromStr for Outcome {
     }
 }
 
+/// Returns whether the authors' last word on a point is Won't do, or the rejection of its suggestion. `latest` is its newest outcome.
+pub fn is_declined(latest: Option<Outcome>, suggestion: Option<SuggestionState>) -> bool {
+    match latest {
+        Some(Outcome::WontDo) => suggestion.is_none_or(|state| state == SuggestionState::Rejected),
+        None | Some(Outcome::NotYet) => suggestion == Some(SuggestionState::Rejected),
+        Some(_) => false,
+    }
+}
+
 /// Who looks at the points, and in which round of the review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Round {
@@ -131,6 +140,13 @@ impl Thread {
     /// Returns the comment in which its starter disagrees.
     pub fn disagreement(&self) -> Option<&Comment> {
         self.comments.iter().find(|comment| comment.outcome == Some(Outcome::Disagree))
+    }
+
+    /// Returns whether the caller started it, the authors have declined it, and the caller has neither disagreed nor drafted Not yet.
+    pub fn may_disagree(&self) -> bool {
+        let latest = self.comments.iter().filter(|comment| !comment.draft).filter_map(|comment| comment.outcome).next_back();
+        let is_unanswered = self.disagreement().is_none() && self.drafted_outcome().is_none();
+        self.is_started_by_caller() && is_unanswered && is_declined(latest, self.suggestion.as_ref().map(|suggestion| suggestion.state))
     }
 
     /// Returns the comment with a meeting's outcome, unless the point has been answered or checked since.
@@ -189,9 +205,9 @@ impl Thread {
         self.due.is_some() || self.meeting_outcome().is_some_and(|comment| matches!(comment.outcome, Some(Outcome::Risk | Outcome::Parked)))
     }
 
-    /// Returns whether "Approve and resolve my comments" would resolve it.
+    /// Returns whether "Approve and resolve my comments" would resolve it. An approval does not say that a Won't do satisfies.
     pub fn is_resolved_by_approval(&self) -> bool {
-        self.is_covered_by_approval() && !self.is_left_for_decision()
+        self.is_covered_by_approval() && !self.is_left_for_decision() && !self.may_disagree()
     }
 
     /// Returns whether "Approve and resolve my comments" would resolve it or end its blocking. The authors have not seen a draft, so that stays.

@@ -42,6 +42,7 @@ impl InboxDetail {
             Some(ThreadHandover::Assigned) => "asked for a follow-up",
             Some(ThreadHandover::Answered) => "answered a comment",
             Some(ThreadHandover::Reopened) => "asked for another answer",
+            Some(ThreadHandover::Disagreed | ThreadHandover::DisagreementWithdrawn) => "commented",
             None if self.suggested => "suggested changes",
             None if self.answers.is_some() => "answered comments",
             None if self.question == Some(QuestionTurn::Asked) => "asked about the design",

@@ -121,6 +121,8 @@ impl InboxDetail {
             Some(ThreadHandover::Assigned) => "asked for a follow-up",
             Some(ThreadHandover::Answered) => "answered the comment",
             Some(ThreadHandover::Reopened) => "asked for another answer",
+            Some(ThreadHandover::Disagreed) => "chose to disagree but go ahead",
+            Some(ThreadHandover::DisagreementWithdrawn) => "withdrew a disagreement",
             None if self.started => "commented",
             None => "replied",
         };

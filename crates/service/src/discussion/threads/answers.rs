@@ -12,6 +12,7 @@ use platform::clock::fresh_id;
 
 use super::assign::require_unresolved;
 use super::chosen_ids::repeated_reply;
+use super::disagree::require_no_disagreement;
 use super::drafts::{add_draft, tell_viewers};
 use super::repeats::{Repeats, find_same_reply};
 use super::replies::{apply_reply, check_comment_limit, notify_of_reply};
@@ -24,10 +25,13 @@ use crate::{Error, Handle, Result, Service};
 #[async_trait]
 impl Handle<AnswerPoint> for Service {
     async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body, shared, changes }: AnswerPoint) -> Result<CommentId> {
+        if outcome == Outcome::Disagree {
+            return Ok(CommentId(self.disagree(caller, thread, id, &body).await?.id));
+        }
         let permission = if outcome == Outcome::NotYet { Permission::Judge } else { Permission::Write };
         let (grant, _) = self.authorize_thread(caller, thread, permission).await?;
-        if !matches!(outcome, Outcome::Done | Outcome::WontDo | Outcome::NotYet) {
-            return Err(Error::invalid("outcome", "Choose done, wont_do or not_yet."));
+        if outcome.is_from_meeting() {
+            return Err(Error::invalid("outcome", "Choose done, wont_do, not_yet or disagree."));
         }
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_answer(grant.team, Some(outcome), &body).await?;
@@ -42,6 +46,7 @@ impl Handle<AnswerPoint> for Service {
         } else if row.by.id != Some(caller.account) {
             return Err(Error::forbidden("Only the person who raised this comment can say that it is not settled. Reply instead."));
         }
+        require_no_disagreement(&mut change, &row).await?;
         require_decided(&mut change, thread).await?;
         db::drafts::delete_answer(&mut change.tx, thread, caller.account, None).await?;
         add_draft(&mut change, context.proposal).await?;
@@ -81,9 +86,12 @@ impl Handle<PostReply> for Service {
         {
             return self.answer_follow_up(caller, thread, &body, repeats).await;
         }
+        if outcome == Outcome::Disagree {
+            return self.disagree(caller, thread, None, &body).await;
+        }
         let grant = self.authorize_answer(caller, thread).await?;
         if !matches!(outcome, Outcome::Done | Outcome::WontDo) {
-            return Err(Error::invalid("outcome", "Choose done or wont_do."));
+            return Err(Error::invalid("outcome", "Choose done, wont_do or disagree."));
         }
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_answer(grant.team, Some(outcome), &body).await?;

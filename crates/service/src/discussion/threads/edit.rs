@@ -7,11 +7,13 @@ use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::ThreadId;
 use model::role::Permission;
-use model::thread::CommentVersion;
+use model::thread::{CommentVersion, Outcome};
+use model::token::Scope;
 use render::Targets;
 
 use super::drafts::tell_viewers;
 use super::mentions::notify_edit_mentions;
+use crate::access::require_scope;
 use crate::blocking::run_cpu;
 use crate::library::references::references_in;
 use crate::people::account_limits::Cost;
@@ -40,6 +42,9 @@ impl Handle<EditComment> for Service {
         }
         if caller.token.is_some() && !db::comments::is_by_token(&self.db, comment).await? {
             return Err(Error::forbidden("A token cannot edit a comment that was written in a browser. Reply instead."));
+        }
+        if outcome == Some(Outcome::Disagree) {
+            require_scope(caller, Scope::Write)?;
         }
         let body = &self.prepare_answer(grant.team, outcome, &body).await?;
         let (mut change, context, _) = self.change_thread(grant, thread).await?;

@@ -20,7 +20,7 @@ impl Service {
     }
 
     /// The same for a comment that may have an outcome. Only "Done", "Settled" and "Parked" need no words.
-    pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
+    pub(crate) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
         if outcome == Some(Outcome::Risk) {
             text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
         }

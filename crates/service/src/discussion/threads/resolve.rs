@@ -14,6 +14,7 @@ use model::suggestion::SuggestionState;
 use model::thread::{Kind, Outcome};
 
 use super::blocking::require_unlocked;
+use super::disagree::{is_declined, require_no_disagreement};
 use super::questions::end_question;
 use super::replies::end_turn;
 use crate::change::Change;
@@ -59,9 +60,7 @@ impl Handle<ResolveThread> for Service {
                     end_question(&mut change, thread).await?;
                 }
             }
-            (true, Some((by, _))) if row.by.id == Some(caller.account) && by.id != row.by.id => {
-                db::threads::confirm_resolved(&mut change.tx, thread, change.at).await?;
-            }
+            (true, Some(_)) if row.by.id == Some(caller.account) => resolve_as_starter(&mut change, &row).await?,
             (false, Some(_)) => reopen(&mut change, &row).await?,
             (true, Some(_)) | (false, None) => {}
         }
@@ -77,16 +76,25 @@ impl Handle<ResolveThread> for Service {
     }
 }
 
+/// Makes the caller, who started the thread, its resolver.
+pub(super) async fn resolve_as_starter(change: &mut Change, row: &ThreadRow) -> Result<()> {
+    match &row.resolved {
+        None => resolve(change, row).await,
+        Some((by, _)) if by.id != row.by.id => Ok(db::threads::confirm_resolved(&mut change.tx, row.id, change.at).await?),
+        Some(_) => Ok(()),
+    }
+}
+
 /// Resolves `all` of the caller's open points with their approval, or only their summaries.
 /// Call it before their drafts are published, which stay open.
 ///
-/// Risks, follow-ups and parked points stay open too, for the merge to sort. They stop blocking it.
+/// Risks, follow-ups, parked and declined points stay open too, for the merge to sort. They stop blocking it.
 pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId, all: bool) -> Result<()> {
     let summaries = db::reviews::list_open_points(&mut *change.tx, proposal, change.by.account).await?;
     let points = db::threads::list_own_points(&mut *change.tx, proposal, change.by.account).await?;
     for (thread, is_left_for_decision) in points.into_iter().filter(|(thread, _)| all || summaries.contains(thread)) {
         let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
-        if !is_left_for_decision {
+        if !is_left_for_decision && !is_declined(change, thread).await? {
             resolve(change, &row).await?;
             end_turn(change, thread).await?;
         } else if row.kind == Kind::Blocking {
@@ -150,6 +158,7 @@ async fn resolve(change: &mut Change, row: &ThreadRow) -> Result<()> {
 
 /// Reopens a thread and, unless that was accepted, its suggestion. It ends a dismissal, because the admin has not seen this objection.
 pub(super) async fn reopen(change: &mut Change, row: &ThreadRow) -> Result<()> {
+    require_no_disagreement(change, row).await?;
     let suggestion = db::suggestions::lock(&mut change.tx, row.id).await?;
     db::threads::reopen(&mut change.tx, row.id).await?;
     db::threads::end_dismissal(&mut change.tx, row.id).await?;

@@ -81,6 +81,11 @@ pub enum Event {
         version: i32,
         reason: String,
     },
+    DisagreementRetired {
+        disagreement: RiskId,
+        version: i32,
+        reason: String,
+    },
     Summarised {
         version: i32,
         words: String,
@@ -233,6 +238,7 @@ impl Event {
                 | Self::CommentDismissed { .. }
                 | Self::OverrideRemoved { .. }
                 | Self::RiskRetired { .. }
+                | Self::DisagreementRetired { .. }
                 | Self::Summarised { .. }
                 | Self::SummaryCorrected { .. }
                 | Self::Confirmed { .. }

@@ -34,6 +34,7 @@ impl Event {
             Self::Confirmed { next, .. } => describe_confirmation(next.as_deref()),
             Self::FollowUpChanged { name, due, .. } => format!("changed a follow-up, which {name} now has until {}", say_stored_date(due)),
             Self::RiskRetired { reason, .. } => format!("retired a risk: {reason}"),
+            Self::DisagreementRetired { reason, .. } => format!("retired a disagreement: {reason}"),
             Self::Summarised { version, words } => format!("said what holds after amendment v{version}: {words}"),
             Self::Arrived { version, .. } => format!("brought amendment v{version} into {it}"),
             Self::ConflictResolved { version, resolution } => describe_conflict(&of, *version, resolution),

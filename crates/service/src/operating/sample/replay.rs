@@ -126,7 +126,16 @@ impl DesignReplay<'_> {
             Act::Review(verdict, summary) => {
                 past.handle(
                     by,
-                    SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false, as_point: false },
+                    SubmitReview {
+                        proposal,
+                        revision,
+                        verdict,
+                        summary: summary.into(),
+                        sent: None,
+                        resolve_own: false,
+                        disagreement: String::new(),
+                        as_point: false,
+                    },
                 )
                 .await?;
             }

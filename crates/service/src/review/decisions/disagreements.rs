@@ -1,4 +1,4 @@
-//! The disagreements that a merge would keep, and those that merges have kept.
+//! The disagreements that a merge would keep, those that merges have kept, and retiring one.
 
 use db::decisions::{DisputedDecision, StoredDisagreement};
 use db::decode::former_member;
@@ -13,8 +13,10 @@ use sqlx::PgConnection;
 use time::OffsetDateTime;
 
 use super::words::FirstWords;
+use crate::access::Grant;
+use crate::library::history::Event;
 use crate::review::gate_input::{GateInput, gate_input_as_revised};
-use crate::{Result, Service};
+use crate::{Error, Result, Service};
 
 impl Service {
     /// Lists a design's disagreements, retired ones too, oldest first, or only those that one version's merge kept.
@@ -29,6 +31,18 @@ impl Service {
         let retirements = db::decisions::list_retirements(&self.db, design).await?;
         let retired = |id: RiskId| retirements.iter().find(|(of, _)| *of == id).map(|(_, retirement)| retirement.clone());
         Ok(stored().map(|(decision, one)| Disagreement { retired: retired(one.id), ..read(decision, one, &people) }).collect())
+    }
+
+    /// A decision never changes, so it can be read before the lock.
+    pub(super) async fn retire_disagreement(&self, grant: Grant, design: DesignId, id: RiskId, reason: &str) -> Result<()> {
+        let found = self.list_disagreements(design, None).await?.into_iter().find(|disagreement| disagreement.id == id);
+        let version = found.ok_or_else(|| Error::not_found("risk"))?.version;
+        let (mut change, _) = self.change_design(grant, design).await?;
+        if !db::decisions::retire_risk(&mut change.tx, design, (id, version), reason, change.by.account, change.at).await? {
+            return Err(Error::conflict("retired", "Somebody has already retired this disagreement."));
+        }
+        change.record(design, &Event::DisagreementRetired { disagreement: id, version, reason: reason.into() });
+        change.commit().await
     }
 
     /// Lists what a merge of this proposal would keep now.

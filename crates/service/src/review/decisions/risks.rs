@@ -1,4 +1,4 @@
-//! The risks that merges have accepted, and retiring one.
+//! The risks that merges have accepted, and retiring one or a disagreement.
 
 use api::standing::RetireRisk;
 use async_trait::async_trait;
@@ -23,7 +23,9 @@ impl Handle<RetireRisk> for Service {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Write).await?;
         let reason = text_fields::reason(text_fields::limited("reason", &reason, MAX_WORDS)?)?;
         // A decision never changes, so it can be read before the lock.
-        let risk = self.list_risks(design, None).await?.into_iter().find(|risk| risk.id == id).ok_or_else(|| Error::not_found("risk"))?;
+        let Some(risk) = self.list_risks(design, None).await?.into_iter().find(|risk| risk.id == id) else {
+            return self.retire_disagreement(grant, design, id, reason).await;
+        };
         let (mut change, _) = self.change_design(grant, design).await?;
         if !retire(&mut change, design, &risk, reason).await? {
             return Err(Error::conflict("retired", "Somebody has already retired this risk."));
@@ -34,7 +36,7 @@ impl Handle<RetireRisk> for Service {
 
 /// Returns false if the risk was retired already.
 pub(crate) async fn retire(change: &mut Change, design: DesignId, risk: &Risk, reason: &str) -> Result<bool> {
-    if !db::decisions::retire_risk(&mut change.tx, design, risk, reason, change.by.account, change.at).await? {
+    if !db::decisions::retire_risk(&mut change.tx, design, (risk.id, risk.version), reason, change.by.account, change.at).await? {
         return Ok(false);
     }
     if let Some(thread) = risk.thread {

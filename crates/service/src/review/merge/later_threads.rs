@@ -69,7 +69,9 @@ fn select(
         let is_on_later_words = row.is_new && (is_on_new_words || is_on_changed_words);
         // A comment on the later words was no objection to the revision.
         let satisfied_objector = row.satisfied_objector.clone().filter(|_| !is_on_later_words);
-        let moves = is_on_later_words || row.is_accepted || fix.exists();
+        // A disagreement with the revision belongs to its decision, unless an objector went ahead only because of the later fix.
+        let follows_fix = !row.has_disagreement || satisfied_objector.is_some();
+        let moves = is_on_later_words || (follows_fix && (row.is_accepted || fix.exists()));
         moves.then_some(LaterThread { id: row.id, range, satisfied_objector, carried: fix.carried })
     });
     Ok(later.collect())

@@ -26,7 +26,15 @@ impl Handle<CarryApproval> for Service {
             caller,
             grant,
             proposal,
-            NewVerdict { revision, verdict: Verdict::Approve, summary: "", carried_from: Some(from), resolve_own: false, comment: None },
+            NewVerdict {
+                revision,
+                verdict: Verdict::Approve,
+                summary: "",
+                carried_from: Some(from),
+                resolve_own: false,
+                comment: None,
+                disagreement: None,
+            },
         )
         .await
     }

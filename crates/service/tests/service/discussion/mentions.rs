@@ -51,6 +51,7 @@ async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) 
                 summary: "Ask @Cy, @security.".into(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

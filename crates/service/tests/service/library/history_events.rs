@@ -6,6 +6,7 @@ use service::library::history::{Event, RestorePoint};
 
 #[test]
 fn stored_rows_keep_their_format_and_have_a_sentence() {
+    let id = "00000000-0000-0000-0000-000000000001";
     let rows = [
         ("created", json!({ "template": "ADR" }), "created it from the template “ADR”"),
         ("imported", json!({ "title": "A" }), "imported it as “A”"),
@@ -26,11 +27,8 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         ("closed", json!({ "reason": "Too costly.", "closed_as": "rejected" }), "rejected “Faster”: Too costly."),
         ("reopened", json!({}), "reopened “Faster”"),
         ("merged", json!({ "revision": 2, "version": 1 }), "merged revision 2 of “Faster”"),
-        (
-            "risk_retired",
-            json!({ "risk": "00000000-0000-0000-0000-000000000001", "version": 1, "reason": "Old apps are gone." }),
-            "retired a risk: Old apps are gone.",
-        ),
+        ("risk_retired", json!({ "risk": id, "version": 1, "reason": "Old apps are gone." }), "retired a risk: Old apps are gone."),
+        ("disagreement_retired", json!({ "disagreement": id, "version": 1, "reason": "We moved." }), "retired a disagreement: We moved."),
         ("arrived", json!({ "version": 2 }), "brought amendment v2 into “Faster”"),
         ("became", json!({ "state": "implemented", "successor": null, "reason": "" }), "marked it as implemented"),
         ("became", json!({ "state": "superseded", "successor": 9, "reason": "One." }), "marked it as superseded by D-9: One."),

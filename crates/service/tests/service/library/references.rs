@@ -181,6 +181,7 @@ async fn references_to_existing_designs_are_linked_in_texts_comments_and_summari
                 summary: "As D-1 and D-7.".into(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

@@ -261,6 +261,16 @@ impl Scene {
         self.world.service.call(&self.world.di, done).await.unwrap();
     }
 
+    pub async fn declined_thread(&self) -> ThreadId {
+        let thread = self.own_thread().await;
+        self.world.answer(&self.world.ada, thread, model::thread::Outcome::WontDo, "No.").await.unwrap();
+        thread
+    }
+
+    pub async fn own_disagreement(&self) {
+        self.world.answer(&self.world.di, self.declined_thread().await, model::thread::Outcome::Disagree, "No.").await.unwrap();
+    }
+
     pub async fn thread_by_token(&self) {
         self.own_thread().await;
         sqlx::raw_sql("update comments set via = 'agent'; update events set via = 'agent'").execute(&self.world.db).await.unwrap();

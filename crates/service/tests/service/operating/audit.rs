@@ -177,6 +177,7 @@ async fn a_decision_records_resolved_threads_and_dismissed_reviews(db: PgPool) {
                 summary: "Too dear.".into(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

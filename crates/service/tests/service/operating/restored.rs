@@ -121,6 +121,7 @@ async fn a_page_that_shows_a_lost_revision_cannot_review_the_one_that_took_its_n
         summary: String::new(),
         sent: Some(sent),
         resolve_own: false,
+        disagreement: String::new(),
         as_point: false,
     };
     world.service.call(&world.bo, review(1, sent)).await.unwrap();

@@ -107,6 +107,7 @@ async fn finish_second_round(world: &World, visitor: &Caller) {
         summary: String::new(),
         sent: None,
         resolve_own: true,
+        disagreement: String::new(),
         as_point: false,
     };
     world.service.call(visitor, approval).await.unwrap();

@@ -124,7 +124,16 @@ async fn the_summary_of_a_request_for_changes_is_one_point_until_its_reviewer_ap
     let world = &World::new(db).await;
     let proposal = world.sent_proposal().await;
     let review = async |verdict, summary: &str, as_point| {
-        let review = SubmitReview { proposal, revision: 1, verdict, summary: summary.into(), sent: None, resolve_own: false, as_point };
+        let review = SubmitReview {
+            proposal,
+            revision: 1,
+            verdict,
+            summary: summary.into(),
+            sent: None,
+            resolve_own: false,
+            disagreement: String::new(),
+            as_point,
+        };
         world.service.call(&world.bo, review).await.unwrap();
         world.service.call(&world.ada, ListThreads { proposal }).await.unwrap()
     };

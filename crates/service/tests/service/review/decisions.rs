@@ -28,6 +28,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
                 summary: not_yet.into(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )

@@ -211,6 +211,7 @@ async fn a_summary_is_rendered_safely(db: PgPool) {
                 summary: summary.into(),
                 sent: None,
                 resolve_own: false,
+                disagreement: String::new(),
                 as_point: false,
             },
         )
@@ -238,6 +239,7 @@ async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
                     summary: summary.clone(),
                     sent: None,
                     resolve_own: false,
+                    disagreement: String::new(),
                     as_point: false,
                 },
             )

@@ -1,4 +1,5 @@
 //! Checking one's own point after an answer or a new revision: Satisfied resolves it at once, and Not yet drafts a reply that reopens it.
+//! After Won't do, its starter can also disagree.
 
 use leptos::ev::{MouseEvent, SubmitEvent};
 use leptos::html::Textarea;
@@ -7,6 +8,7 @@ use model::ids::ThreadId;
 use model::outgoing::Act;
 use model::thread::{ChangeChoice, Outcome, Thread};
 
+use super::disagree::DisagreeForm;
 use super::{advance, key_if_active};
 use crate::components::forms::field::has_words;
 use crate::components::threads::margin::MarginState;
@@ -17,6 +19,7 @@ pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl 
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let id = thread.with_untracked(|thread| thread.id);
     let (reason, asked) = (FieldDraft::new(format!("not yet {id}"), String::new()), RwSignal::new(false));
+    let disagree = DisagreeForm::new(id);
     let satisfied = move |event: MouseEvent| {
         event.stop_propagation();
         // The second click of a double click would resolve the next point.
@@ -40,6 +43,7 @@ pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl 
                 <button type="button" class="button compact" class:soft=is_likely data-key=key_if_active("e") on:click=satisfied>
                     <Icon name="check"/> "Satisfied"
                 </button>
+                <Show when=move || thread.with(Thread::may_disagree)>{disagree.button()}</Show>
                 <Show when=move || !thread.read().waits_for_reply()>
                     <button type="button" class="button compact" data-key=key_if_active("r") on:click=not_yet>"Not yet"</button>
                 </Show>
@@ -47,7 +51,10 @@ pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl 
         }
     };
     let is_writing = move || asked.get() || !reason.text.with(String::is_empty);
-    view! { <div class="point-check"><Show when=is_writing fallback=buttons><NotYetForm id reason asked/></Show></div> }.into_any()
+    let choices = move || {
+        view! { <Show when=move || disagree.is_open() fallback=buttons>{disagree.on_card(Callback::new(move |()| advance(&margin, id)))}</Show> }
+    };
+    view! { <div class="point-check"><Show when=is_writing fallback=choices><NotYetForm id reason asked/></Show></div> }.into_any()
 }
 
 #[component]

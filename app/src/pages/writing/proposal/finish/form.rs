@@ -4,11 +4,13 @@ use api::reviews::SubmitReview;
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::review::Verdict;
-use model::thread::{Kind, Thread};
+use model::thread::Thread;
 
+use super::disagreements::Disagreements;
+use super::own_points::OwnPoints;
 use crate::components::{
-    Call, CallError, CallForm, CommentField, FailedActsWarning, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, comment_words,
-    first_words, lacks_picture, plain_words,
+    Call, CallError, CallForm, CommentField, FailedActsWarning, KindTag, MarginState, SubmitButton, Toasts, comment_words, first_words,
+    lacks_picture, plain_words,
 };
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
@@ -28,12 +30,16 @@ pub(super) fn ReviewForm(
 ) -> impl IntoView {
     let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
     let MarginState { proposal, threads, .. } = expect_context();
-    let summary = expect_context::<ProposalPageContext>().own_summary;
+    let ProposalPageContext { own_summary: summary, own_disagreement, .. } = expect_context();
+    let writing = RwSignal::new(Vec::<ThreadId>::new());
     let (verdict, resolves) = (RwSignal::new(None::<Verdict>), RwSignal::new(true));
     Effect::new(move |_| {
         if matches!(submit.value().get(), Some(Ok(_))) {
             toasts.show(format!("You {} revision {revision}.", verdict.get_untracked().unwrap_or(Verdict::Comment).past_tense()));
             summary.discard();
+            if verdict.get_untracked() == Some(Verdict::Approve) {
+                own_disagreement.discard();
+            }
             verdict.set(None);
             changed.run(());
         }
@@ -67,11 +73,11 @@ pub(super) fn ReviewForm(
             </CommentField>
             <DraftList/>
             {children.map(|children| children())}
-            <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints own resolves/></Show>
+            <Show when=move || verdict.get() == Some(Verdict::Approve)><Disagreements writing/><OwnPoints own resolves/></Show>
             <FailedActsWarning/>
             <CallError of=submit.value()/>
             <div class="verdict-foot">
-                <SubmitButton pending=submit.pending() blocked=Signal::derive(move || !is_shown.get())>{label}</SubmitButton>
+                <SubmitButton pending=submit.pending() blocked=Signal::derive(move || !is_shown.get() || !writing.with(Vec::is_empty))>{label}</SubmitButton>
             </div>
         </CallForm>
     }
@@ -107,41 +113,6 @@ fn DraftList() -> impl IntoView {
         let row = |(words, kind)| view! { <li><span class="cut">{words}</span> <KindTag kind/></li> };
         (!drafts.is_empty()).then(|| view! { <div class="verdict-drafts"><h3>{heading}</h3> <ul class="plain">{drafts.into_iter().map(row).collect_view()}</ul></div> })
     }
-}
-
-/// Resolves the reviewer's open points with the approval, and warns if one of them would still block the merge.
-#[component]
-fn OwnPoints(own: Memo<usize>, resolves: RwSignal<bool>) -> impl IntoView {
-    let threads = expect_context::<MarginState>().threads;
-    let keeps_blocking = move |thread: &Thread| {
-        let stays_open =
-            (thread.resolved.is_none() || thread.drafted_outcome().is_some()) && !(resolves.get() && thread.is_covered_by_approval());
-        thread.kind == Kind::Blocking && thread.is_started_by_caller() && stays_open
-    };
-    let has_left = move |only_blocking: bool| {
-        let is_left = |thread: &Thread| thread.is_covered_by_approval() && thread.is_left_for_decision();
-        threads.with(|all| all.iter().any(|thread| is_left(thread) && (!only_blocking || thread.kind == Kind::Blocking)))
-    };
-    let label = move || match own.get() {
-        0 => "Let my open comments stop blocking".to_owned(),
-        1 => "Resolve my open comment".to_owned(),
-        count => format!("Resolve my {count} open comments"),
-    };
-    view! {
-        <Show when=move || own.get() != 0 || has_left(true)>
-            <label class="choice small">
-                <input type="checkbox" name="resolve_own" value="true" prop:checked=resolves on:change=move |event| resolves.set(event_target_checked(&event))/>
-                {label}
-            </label>
-        </Show>
-        <Show when=move || resolves.get() && has_left(false)>
-            <p class="muted small">"Follow-ups and parked comments stay open for the decision. They will not block it."</p>
-        </Show>
-        <Show when=move || threads.with(|all| all.iter().any(keeps_blocking))>
-            <Notice tone=Tone::Warning>"A blocking comment of yours stays open after this approval."</Notice>
-        </Show>
-    }
-    .into_any()
 }
 
 /// Returns a verdict's name and what it means.

@@ -120,6 +120,31 @@ fn an_approval_resolves_only_ones_own_published_points() {
 }
 
 #[test]
+fn only_the_starter_of_a_declined_point_may_disagree_and_no_approval_resolves_it() {
+    let after = |mut thread: Thread, outcomes: &[Outcome]| {
+        thread.comments.extend(outcomes.iter().map(|outcome| Comment { outcome: Some(*outcome), ..comment(false) }));
+        thread
+    };
+    let rejected = || suggested(SuggestionState::Rejected);
+    for thread in [after(open(true), &[Outcome::Done, Outcome::NotYet, Outcome::WontDo]), rejected(), after(rejected(), &[Outcome::NotYet])]
+    {
+        assert!(thread.may_disagree() && !thread.is_resolved_by_approval(), "{thread:?}");
+    }
+    let later =
+        [Outcome::Done, Outcome::NotYet, Outcome::Disagree, Outcome::Agreed].map(|last| after(open(true), &[Outcome::WontDo, last]));
+    let others = [
+        open(true),
+        after(open(false), &[Outcome::WontDo]),
+        drafted(after(open(true), &[Outcome::WontDo]), Outcome::NotYet),
+        after(rejected(), &[Outcome::Done]),
+        after(suggested(SuggestionState::Accepted), &[Outcome::WontDo]),
+    ];
+    for thread in later.into_iter().chain(others) {
+        assert!(!thread.may_disagree(), "{thread:?}");
+    }
+}
+
+#[test]
 fn outcomes_round_trip_through_strings() {
     for outcome in Outcome::ALL {
         assert_eq!(outcome.as_str().parse(), Ok(outcome));

@@ -104,6 +104,7 @@ async fn an_approval_leaves_follow_ups_and_parked_points_to_the_decision(db: PgP
         summary: String::new(),
         sent: None,
         resolve_own: true,
+        disagreement: String::new(),
         as_point: false,
     };
     world.service.call(&world.bo, approve).await.unwrap();

@@ -49,7 +49,7 @@ const ERASED: &str = "
 const MASKED: &str = "
     audit: entry
     corrected_decisions: fields
-    decisions: authors erased_names gate imported outcomes practices risks settled suggesters via votes why
+    decisions: authors disagreements erased_names gate imported outcomes practices risks settled suggesters via votes why
 ";
 
 /// A name that somebody has typed there stays, and the plan of the erasure says where.
@@ -59,7 +59,7 @@ const LISTED: &str = "
     checkpoints: text
     comments: body
     connections: label name
-    decisions: corrected_summary outcomes summary
+    decisions: corrected_summary disagreements outcomes summary
     declined: reason
     designs: title
     earlier_wordings: body
