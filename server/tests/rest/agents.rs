@@ -15,6 +15,8 @@ use crate::common::yjs::Client;
 use crate::common::{TestResponse, mcp};
 use crate::rest::fixture::{ApiClient, World};
 
+mod rounds;
+
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n";
 
 #[testkit::test]
