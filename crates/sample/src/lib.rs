@@ -56,6 +56,10 @@ pub enum Act {
     Answer(Point, &'static str),
     /// A Done that carries the changes that show one of these words.
     AnswerWith(Point, &'static str, &'static [&'static str]),
+    /// Answers with "Won't do", which the next [`Act::Send`] publishes.
+    Decline(Point, &'static str),
+    /// "Disagree, but go ahead", with the sentence that the decision keeps.
+    Disagree(Point, &'static str),
     Resolve(Point),
     Review(Verdict, &'static str),
     /// Leaves a summary in the Merge dialog, for whoever merges.

@@ -10,7 +10,7 @@ use api::proposals::{CloseProposal, MergeProposal, SendForReview};
 use api::reviews::SubmitReview;
 use api::standing::RetireRisk;
 use api::texts::{EditText, TextEdit};
-use api::threads::{AnswerPoint, CommentOnQuote, OfferChanges, Reply, ResolveThread};
+use api::threads::{AnswerPoint, CommentOnQuote, OfferChanges, PostReply, Reply, ResolveThread};
 use db::teams::TeamRow;
 use futures::future::join_all;
 use model::account::Caller;
@@ -120,8 +120,10 @@ impl DesignReplay<'_> {
             Act::Reply(point, body) => {
                 past.handle(by, Reply { id: None, thread: self.thread(point)?, body: body.into() }).await?;
             }
-            Act::Answer(point, body) => self.answer(past, by, point, (body, &[])).await?,
-            Act::AnswerWith(point, body, quotes) => self.answer(past, by, point, (body, quotes)).await?,
+            Act::Answer(point, body) => self.answer(past, by, point, (Outcome::Done, body, &[])).await?,
+            Act::AnswerWith(point, body, quotes) => self.answer(past, by, point, (Outcome::Done, body, quotes)).await?,
+            Act::Decline(point, body) => self.answer(past, by, point, (Outcome::WontDo, body, &[])).await?,
+            Act::Disagree(point, body) => self.disagree(past, by, point, body).await?,
             Act::Resolve(point) => past.handle(by, ResolveThread { thread: self.thread(point)?, resolved: true }).await?,
             Act::Review(verdict, summary) => {
                 past.handle(
@@ -188,14 +190,19 @@ impl DesignReplay<'_> {
     }
 
     /// Ticks the changes that show one of the quotes, as an author does on the card.
-    async fn answer(&self, past: &Service, by: &Caller, point: Point, (body, quotes): (&str, &[&str])) -> Result<()> {
+    async fn answer(&self, past: &Service, by: &Caller, point: Point, (outcome, body, quotes): (Outcome, &str, &[&str])) -> Result<()> {
         let (thread, mut changes) = (self.thread(point)?, ChangeChoice::default());
         if !quotes.is_empty() {
             let offered = past.handle(by, OfferChanges { thread, choice: ChangeChoice::default() }).await?;
             let is_quoted = |change: &OfferedChange| quotes.iter().any(|quote| change.html.contains(quote));
             changes.ticked = offered.into_iter().filter(is_quoted).map(|change| change.name).collect();
         }
-        past.handle(by, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: body.into(), shared: false, changes }).await.map(drop)
+        past.handle(by, AnswerPoint { id: None, thread, outcome, body: body.into(), shared: false, changes }).await.map(drop)
+    }
+
+    async fn disagree(&self, past: &Service, by: &Caller, point: Point, body: &str) -> Result<()> {
+        let (thread, outcome) = (self.thread(point)?, Some(Outcome::Disagree));
+        past.handle(by, PostReply { thread, body: body.into(), outcome, once: false, changes: Vec::new() }).await.map(drop)
     }
 
     fn thread(&self, point: Point) -> Result<ThreadId> {

@@ -8,6 +8,7 @@ use api::proposals::{GetProposal, MergeProposal};
 use api::reviews::SubmitReview;
 use api::search::ListRelatedDesigns;
 use api::standing::GetStanding;
+use api::why::ExplainPassages;
 use model::account::Caller;
 use model::design::DesignState::{Accepted, Proposed, Superseded};
 use model::error::AppError;
@@ -15,6 +16,7 @@ use model::home::Section;
 use model::ids::ProposalId;
 use model::proposal::ProposalState::{Closed, Draft, InReview, Merged};
 use model::review::Verdict;
+use model::thread::Outcome::{Disagree, WontDo};
 use sqlx::PgPool;
 use testkit::world::{World, conflict_code};
 
@@ -40,6 +42,7 @@ async fn two_presses_load_one_sample_with_a_past_and_a_second_round(db: PgPool) 
 
     assert_states(&world, &visitor).await;
     assert_past(&world, &visitor).await;
+    assert_disagreement(&world, &visitor).await;
     assert_logs_are_true(&world).await;
     finish_second_round(&world, &visitor).await;
     let report = world.service.audit_verify(Some(TEAM), None).await.unwrap().remove(0);
@@ -75,6 +78,22 @@ async fn assert_past(world: &World, visitor: &Caller) {
     let proposal = first_proposal(world, visitor, 3).await;
     let earlier = world.service.call(visitor, ListRelatedDesigns { proposal }).await.unwrap().items;
     assert!([7, 8].iter().all(|number| earlier.iter().any(|design| design.number == *number)), "{earlier:?}");
+}
+
+/// The draft D-3 meets Jonas's disagreement with D-8, whose passage keeps the whole argument.
+async fn assert_disagreement(world: &World, visitor: &Caller) {
+    let proposal = first_proposal(world, visitor, 3).await;
+    let earlier = world.service.call(visitor, ListRelatedDesigns { proposal }).await.unwrap().items;
+    let disputed: Vec<_> = earlier.iter().filter_map(|design| Some((design.number, design.standing.say_disagreed()?))).collect();
+    assert!(matches!(&disputed[..], [(8, who)] if who.starts_with("Jonas")), "{disputed:?}");
+
+    let why = ExplainPassages { team: TEAM.into(), number: 8, quote: Some("support gets a ticket".into()), version: None, proposal: None };
+    let passages = world.service.call(visitor, why).await.unwrap();
+    let argument = &passages[0].entries[0].thread.as_ref().unwrap().comments;
+    assert_eq!(
+        argument.iter().map(|comment| comment.outcome).collect::<Vec<_>>(),
+        [None, Some(WontDo), None, Some(WontDo), Some(Disagree)]
+    );
 }
 
 async fn assert_logs_are_true(world: &World) {
