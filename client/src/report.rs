@@ -96,9 +96,14 @@ fn suggestion(SuggestionItem { by, state, edition, applies, edits }: &Suggestion
     said(&format!("{} suggests (edition {edition}, {state})", person(by)), &lines.join("\n"))
 }
 
-fn comment(CommentItem { by, body, outcome, .. }: &CommentItem) -> String {
+fn comment(comment: &CommentItem) -> String {
+    said(&speaker(comment), &strip_mentions(&comment.body))
+}
+
+/// Returns "Mira (won’t do)".
+fn speaker(CommentItem { by, outcome, .. }: &CommentItem) -> String {
     let outcome = outcome.as_deref().map_or_default(|outcome| format!(" ({})", words(outcome).replace("wont", "won’t")));
-    said(&format!("{}{outcome}", person(by)), &strip_mentions(body))
+    format!("{}{outcome}", person(by))
 }
 
 pub fn conflict(label: &str, ConflictItem { version, mine, theirs, picture, linked, .. }: &ConflictItem) -> String {

@@ -93,7 +93,8 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     const followUp = page.getByRole('region', { name: 'Follow-ups' }).getByRole('listitem')
     await expect(followUp).toHaveText(/^\s*Load test at the peak\s*Fay, due 12 June 2099 · Comment by Fay/)
     await expect(page.locator('.facts time')).toHaveText(/^\d+\s[A-Z][a-z]+\s\d{4}, \d\d:\d\d\s\S+$/)
-    await expect(page.getByRole('region', { name: 'Settled' }).getByRole('listitem')).toContainText(['old table', 'could be shorter'])
+    const resolved = page.getByRole('region', { name: 'Resolved comments' }).getByRole('listitem')
+    await expect(resolved).toContainText(['old table', 'could be shorter'])
   })
 
   const vera = await team.signInAs('Vera', 'viewer')

@@ -33,7 +33,7 @@ test('a stranger gets from one word to the passage, the argument and the decisio
   await button(card, 'Close').click()
   for (const width of [900, 390]) {
     await page.setViewportSize({ width, height: 800 })
-    await page.getByRole('button', { name: /^Why\? Is a day enough/ }).click()
+    await page.getByRole('button', { name: /^Why\? Ann answered Rita: Three days covers/ }).click()
     await expect(card).toBeFocused()
     await expect.poll(async () => (await card.boundingBox())!.y - (await boxOf(page, 'three days')).y).toBeGreaterThan(40)
     await expect(page.locator('.desk-text p', { hasText: 'harmless for three days' })).toBeInViewport()

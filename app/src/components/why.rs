@@ -36,7 +36,8 @@ pub fn loaded_marks(text: impl Fn() -> ExplainedText + Send + Sync + 'static) ->
 pub fn mark_label(mark: &PassageMark) -> Option<AnyView> {
     let (icon, heading) = if mark.has_open_question { ("circle-help", "Open question") } else { ("history", "Why?") };
     let words = spell_out(mark.words.as_deref()?);
-    Some(view! { <Icon name=icon/> <span><b>{heading}</b> " " {words}</span> }.into_any())
+    let ending = mark.ending.as_ref().map(|ending| format!("{}{}", spell_out(ending), if words.is_empty() { "" } else { ": " }));
+    Some(view! { <Icon name=icon/> <span><b>{heading}</b> " " <strong>{ending}</strong>{words}</span> }.into_any())
 }
 
 /// The inside of a card. An entry stays mounted while the history changes, because its actions may hold typed text.

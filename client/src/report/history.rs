@@ -4,7 +4,7 @@ use api::why::answers::{PassageEvent, PassageItem};
 use model::sentence::truncate_quote;
 use render::strip_mentions;
 
-use super::{paragraphs, person, quote, said};
+use super::{paragraphs, person, quote, said, speaker};
 
 /// A long passage or comment must not crowd out the others.
 const MAX_QUOTED_CHARS: usize = 600;
@@ -19,7 +19,7 @@ fn passage(PassageItem { line, passage: words, history }: &PassageItem) -> Vec<S
     [format!("## {place}{}", words.unwrap_or_default())].into_iter().chain(history.iter().map(event)).collect()
 }
 
-fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated, comments, .. }: &PassageEvent) -> String {
+fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated, ending, comments, .. }: &PassageEvent) -> String {
     let what = match kind.as_str() {
         "amended" => "Amended by",
         "proposed" => "A change that is still open, proposed by",
@@ -29,8 +29,12 @@ fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated,
         _ => "Asked by",
     };
     let note = if *outdated { ", about words that have changed since" } else { "" };
-    let lead = said(&format!("{what} {} in P-{proposal} on {}{note}", person(by), at.date()), &cut(reason.as_deref().unwrap_or_default()));
-    let comments = comments.iter().map(|comment| said(&person(&comment.by), &cut(&strip_mentions(&comment.body))));
+    let heading = format!("{what} {} in P-{proposal} on {}{note}", person(by), at.date());
+    let lead = match ending {
+        Some(ending) => said(&format!("{heading}. {}", ending.label), &ending.words),
+        None => said(&heading, &cut(reason.as_deref().unwrap_or_default())),
+    };
+    let comments = comments.iter().map(|comment| said(&speaker(comment), &cut(&strip_mentions(&comment.body))));
     let sides = [('-', before), ('+', after)].into_iter().filter_map(|(sign, text)| Some((sign, text.as_deref()?)));
     let sides: Vec<String> = sides.filter(|(_, text)| !text.is_empty()).map(|(sign, text)| format!("{sign} {}", cut(text))).collect();
     let change = (!sides.is_empty()).then(|| said("What changed", &sides.join("\n")));

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use model::invisible::spell_out;
 use model::sentence::truncate_quote;
-use model::thread::Comment;
-use model::why::{EntryKind, EntryThread, HistoryEntry, Piece};
+use model::thread::{Comment, Ending};
+use model::why::{EntryEnding, EntryKind, EntryThread, HistoryEntry, Piece};
 
 use crate::components::{Timestamp, via_token};
 use crate::pages::links;
@@ -70,11 +70,16 @@ fn change_view(reason: &str, change: Vec<Piece>) -> AnyView {
 }
 
 /// A thread whose words are gone quotes them, so that it does not seem to be about today's.
-fn thread_view(EntryThread { quote, change, comments, .. }: EntryThread, is_question: bool, is_outdated: bool) -> AnyView {
+fn thread_view(EntryThread { quote, change, comments, ending, .. }: EntryThread, is_question: bool, is_outdated: bool) -> AnyView {
     let is_quoted = (is_outdated || comments.is_empty()) && change.is_none() && !quote.is_empty();
     let quote = is_quoted.then(|| format!("About “{}”", spell_out(&truncate_quote(&quote, MAX_QUOTE_CHARS))));
     let comments = comments.into_iter().enumerate().map(|(index, comment)| comment_view(comment, !is_question || index > 0));
+    // The comments have the words of every other ending.
+    let ending = ending.map(|EntryEnding { kind, label, words, .. }| {
+        spell_out(&if kind == Ending::Overruled { format!("{label}: {words}") } else { format!("{label}.") })
+    });
     view! {
+        {ending.map(|ending| view! { <p class="why-reason" dir="auto">{ending}</p> })}
         {comments.collect_view()}
         {quote.map(|quote| view! { <p class="excerpt muted" dir="auto">{quote}</p> })}
         {change.map(|html| view! { <div class="excerpt" role="group" aria-label="What changed" inner_html=html></div> })}

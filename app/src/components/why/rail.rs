@@ -86,7 +86,8 @@ fn with_lines(marks: &[PassageMark], opened: Option<ThreadId>) -> Vec<ThreadId> 
     let start = |mark: &PassageMark| mark.place.map_or(0, |(from, _)| from);
     let mut listed: Vec<&PassageMark> = marks.iter().filter(|mark| mark.is_changed || Some(mark.id) == opened).collect();
     listed.dedup_by(|next, last| {
-        Some(next.id) != opened && (&next.words, &next.rivals) == (&last.words, &last.rivals) && start(next).abs_diff(start(last)) < NEAR
+        let is_same = (&next.ending, &next.words, &next.rivals) == (&last.ending, &last.words, &last.rivals);
+        Some(next.id) != opened && is_same && start(next).abs_diff(start(last)) < NEAR
     });
     listed.into_iter().map(|mark| mark.id).collect()
 }

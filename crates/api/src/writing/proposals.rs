@@ -132,8 +132,9 @@ operations! {
         /// What was decided and why, as plain text of at most 2,000 characters. For an amendment, what changed and why.
         #[serde(default)]
         summary: String,
-        /// What becomes of open threads. Others stay open, as risks. A resolved thread counts too if
-        /// a meeting concluded it, its answer is `wont_do` or it is given `words`; as a risk or a follow-up it is reopened.
+        /// What becomes of open threads. Without an entry, an unanswered question or a `not_yet` becomes a risk, a meeting's risk or
+        /// follow-up stays one, and any other point is resolved. A resolved thread counts too if
+        /// a meeting concluded it, it was declined or it is given `words`; as a risk or a follow-up it is reopened.
         #[serde(default)]
         #[schema(value_type = Vec<outcomes::ThreadFate>)]
         outcomes: Vec<ThreadOutcome>,

@@ -51,6 +51,7 @@ async fn select(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId
         join versions on versions.design = proposals.design and versions.number = proposals.merged_version
         where threads.design = $1 and case
             when $2::uuid is not null then threads.id = $2
+            when exists (select from comments where thread = threads.id and outcome = 'disagree') then true
             when threads.kind <> 'praise' and threads.proposal is null and threads.created_at <= versions.created_at
                 and coalesce(threads.resolved_at > versions.created_at, true)
                 then not exists (select from retired_risks where design = $1 and risk = threads.id)
@@ -58,8 +59,6 @@ async fn select(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId
             when threads.kind in ('nit', 'praise') then false
             when exists (select from comments where thread = threads.id and outcome = 'agreed') then true
             when threads.resolved_at is null then threads.created_at > versions.created_at
-            -- The merge resolved it, and no meeting said why.
-            when threads.proposal is null and threads.resolved_at <= versions.created_at then false
             else threads.kind = 'blocking'
                 or exists (select from comments where thread = threads.id and author is distinct from threads.created_by)
         end

@@ -27,7 +27,7 @@ mod summaries;
 
 pub use corrections::{correct_merge_summary, correct_summaries, find_merge_summary, list_corrections};
 pub use disagreements::{DisputedDecision, StoredDisagreement, StoredOverride, list_disputed};
-pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
+pub use exchanges::{list_conclusions, list_exchanges, list_meeting_days};
 pub use follow_ups::{
     NewFollowUp, cancel_follow_ups, find_follow_up, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_up_answers,
     list_follow_ups, save_follow_up,

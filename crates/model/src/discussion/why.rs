@@ -5,7 +5,7 @@ pub mod lines;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-use super::thread::Comment;
+use super::thread::{Comment, Conclusion, Ending};
 use crate::account::Person;
 use crate::ids::{ProposalId, ThreadId};
 use crate::revision::ComparisonSide;
@@ -35,6 +35,8 @@ pub struct PassageMark {
     pub place: Option<(u32, u32)>,
     /// In a live text, the place as relative positions in base64.
     pub positions: Option<(String, String)>,
+    /// How the point ended that `words` are from, such as "Mira kept this".
+    pub ending: Option<String>,
     /// The start of the unanswered question, or else of the newest reason. `None` if there are only open proposals.
     pub words: Option<String>,
     pub has_open_question: bool,
@@ -94,7 +96,7 @@ pub enum EntryKind {
     /// An open proposal changes the passage.
     Proposed,
     Amended,
-    /// A point that was resolved before its proposal's merge.
+    /// A point that was resolved before its proposal's merge, or by it.
     Settled,
     /// A point that was open at the merge, whose decision says what became of it.
     LeftOpen,
@@ -131,6 +133,26 @@ pub struct EntryThread {
     /// When a settled point was resolved.
     #[serde(with = "time::serde::rfc3339::option")]
     pub settled: Option<OffsetDateTime>,
+    /// `None` for a question.
+    pub ending: Option<EntryEnding>,
+}
+
+/// How a point ended for one passage, as plain text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EntryEnding {
+    pub kind: Ending,
+    /// "Mira kept this" or "Changed for Fay".
+    pub label: String,
+    /// The words that follow the label. They can be empty.
+    pub words: String,
+    /// What its starter said when they gave way.
+    pub disagreement: Option<String>,
+}
+
+impl From<Conclusion> for EntryEnding {
+    fn from(conclusion: Conclusion) -> Self {
+        Self { kind: conclusion.ending, label: conclusion.label(), words: conclusion.words().into(), disagreement: conclusion.disagreement }
+    }
 }
 
 /// Some words of a change, as plain text.

@@ -27,7 +27,7 @@ use crate::lifecycle::Lifecycle;
 use crate::review::{ReviewStatus, Verdict};
 use crate::standing::Standing;
 use crate::suggestion::{AnchoredEdit, SuggestionState};
-use crate::thread::Kind;
+use crate::thread::{Ending, Kind};
 
 /// A row in a design's list of decisions.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -209,7 +209,7 @@ pub struct OpenRisk {
     pub edits: Vec<AnchoredEdit>,
 }
 
-/// A thread that was resolved before the merge.
+/// A thread that was resolved before the merge, or by it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ResolvedThread {
     pub thread: ThreadId,
@@ -217,7 +217,11 @@ pub struct ResolvedThread {
     pub quote: String,
     /// The person who started it.
     pub by: Person,
+    /// With an `ending`, who answered, decided or overruled it, or else its starter. Without one, who resolved it.
     pub resolver: Person,
+    /// `None` for praise, and in older records.
+    #[serde(default)]
+    pub ending: Option<Ending>,
     /// The last comment; empty for a suggestion without comments.
     pub last: CommentExcerpt,
     /// The edits that it suggested. Not stored with the record.

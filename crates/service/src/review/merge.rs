@@ -31,7 +31,6 @@ use rooms::document::Document;
 use rooms::{lineage, log};
 use sqlx::PgConnection;
 
-use self::conclusions::Conclusions;
 use self::revision_only::LaterEdits;
 use super::decisions::risks::retire;
 use super::decisions::summary::confirm_or_rewrite;
@@ -119,11 +118,8 @@ impl Service {
         };
         let unsent_answers = self.find_unsent_answers(&mut change.tx, caller, proposal, Occasion::Merge).await?;
         publish_shared(&mut change, &merge.context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
-        let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
-        outcomes::reopen_unsettled(&mut change, proposal, &conclusions, given).await?;
-        let agreed = db::decisions::list_agreed_follow_ups(&mut *change.tx, proposal).await?;
+        let mut decided = outcomes::decide(&mut change, &merge.context, given).await?;
         let mut open = threads::move_to_accepted(&mut change, &merge, document, state.clone()).await?;
-        let mut decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), given).await?;
         task_threads::start(&mut change, &merge, state, &request.tasks, (&mut open, &mut decided)).await?;
         record::decision(&mut change, &merge, summary, &open, &[decided.clone(), added].concat()).await?;
         finish(&mut change, &merge, request.built).await?;

@@ -6,6 +6,7 @@ use model::ids::ThreadId;
 use model::invisible::spell_out;
 use model::sentence::{say_stored_date, truncate_quote};
 use model::suggestion::{AnchoredEdit, SuggestionState};
+use model::thread::Ending;
 
 use crate::components::{Timestamp, kind_name, suggested_edits};
 
@@ -85,20 +86,24 @@ fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Deci
     .into_any()
 }
 
-/// The resolved threads, each with who resolved it. `discussion` is the address of the proposal.
+/// The resolved threads, each with how it ended. `discussion` is the address of the proposal.
 pub(super) fn resolved_threads(threads: &[ResolvedThread], exchanges: &[Exchange], discussion: String) -> Option<AnyView> {
-    let item = |ResolvedThread { thread, kind, quote, by, resolver, last, edits, outcome }: &ResolvedThread| {
+    let item = |ResolvedThread { thread, kind, quote, by, resolver, ending, last, edits, outcome }: &ResolvedThread| {
         let ended = match outcome {
             Some(SuggestionState::Accepted) => "accepted",
             Some(SuggestionState::Rejected) => "rejected",
             Some(SuggestionState::Withdrawn) => "withdrawn",
             Some(SuggestionState::Open) | None => "resolved",
         };
+        let ended = match ending {
+            None | Some(Ending::Changed) => format!(", {ended} by {}", resolver.name),
+            Some(ending) => format!(" · {}", ending.label(by, resolver, None)),
+        };
         let said = exchange_of(*thread, exchanges).or_else(|| (!last.body.is_empty()).then(|| comment(last)));
         view! {
             <li>
                 <strong>{kind_name(*kind)}</strong>
-                {format!(" by {}, {ended} by {}", by.name, resolver.name)}
+                {format!(" by {}{ended}", by.name)}
                 {suggestion_or_quote(quote, edits)}
                 {said}
             </li>

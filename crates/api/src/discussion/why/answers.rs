@@ -1,6 +1,6 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
-use model::why::{HistoryEntry, PassageHistory, before_and_after};
+use model::why::{EntryEnding, HistoryEntry, PassageHistory, before_and_after};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -64,8 +64,31 @@ pub struct PassageEvent {
     pub thread: Option<Uuid>,
     /// The words that the thread was started on.
     pub quote: Option<String>,
+    /// How the point ended. Null unless the kind is `settled` or `left_open`.
+    #[serde(default)]
+    pub ending: Option<PointEnding>,
     /// Oldest first.
     pub comments: Vec<CommentItem>,
+}
+
+/// How a point of a review ended, as plain text.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PointEnding {
+    /// `changed`, `done` (with no known change), `declined`, `disagreed`, `overruled`, `answered`, `agreed` (in a meeting), `withdrawn`,
+    /// `settled` (without an answer), `risk` or `follow_up`.
+    pub kind: String,
+    /// The same for people, such as "Mira kept this".
+    pub label: String,
+    /// The words that follow the label, such as the author's last answer. They can be empty.
+    pub words: String,
+    /// What the point's starter said when they gave way.
+    pub disagreement: Option<String>,
+}
+
+impl From<EntryEnding> for PointEnding {
+    fn from(EntryEnding { kind, label, words, disagreement }: EntryEnding) -> Self {
+        Self { kind: kind.as_str().into(), label, words, disagreement }
+    }
 }
 
 impl From<HistoryEntry> for PassageEvent {
@@ -84,6 +107,7 @@ impl From<HistoryEntry> for PassageEvent {
             outdated: is_outdated,
             thread: thread.as_ref().map(|thread| thread.id.0),
             quote: thread.as_ref().map(|thread| thread.quote.clone()),
+            ending: thread.as_ref().and_then(|thread| thread.ending.clone()).map(Into::into),
             comments: thread.map_or_default(|thread| all(thread.comments)),
         }
     }

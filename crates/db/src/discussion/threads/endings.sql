@@ -1,7 +1,8 @@
 select threads.id as "id!", threads.kind as "kind!", starters.id as "starter?", starters.name as "starter_name?",
     coalesce((
-        select left(body, 1000) from comments
-        where thread = threads.id and author is not distinct from threads.created_by and outcome is null
+        -- A suggestion can begin without a comment.
+        select case when author is not distinct from threads.created_by and outcome is null then left(body, 1000) end from comments
+        where thread = threads.id
         order by created_at, id
         limit 1
     ), '') as "opening!",

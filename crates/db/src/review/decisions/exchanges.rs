@@ -1,5 +1,7 @@
 //! What was said in a decision's threads, as it read at the merge.
 
+use std::collections::HashMap;
+
 use model::decision::{CommentExcerpt, Exchange};
 use model::ids::{ProposalId, ThreadId};
 use model::thread::Outcome;
@@ -83,34 +85,18 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
     rows.into_iter().map(|row| Ok((ThreadId(row.thread), parse_enum::<Outcome>(&row.outcome)?.with_body(&row.body)))).collect()
 }
 
-/// A comment that answers, checks or concludes a point.
-pub struct OutcomeRow {
-    pub thread: ThreadId,
-    pub outcome: Outcome,
-    /// Markdown.
-    pub body: String,
-    /// In the team's time zone.
-    pub day: Date,
-}
-
-/// Lists those of a proposal's comments, oldest first.
-pub async fn list_outcomes(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<OutcomeRow>> {
-    let rows = sqlx::query!(
+/// Finds the day, in the team's time zone, on which a meeting last concluded or parked each of a proposal's points.
+pub async fn list_meeting_days(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<HashMap<ThreadId, Date>> {
+    let query = sqlx::query!(
         r#"
-        select comments.thread, comments.outcome as "outcome!", comments.body,
-            (comments.created_at at time zone usable_zone(teams.time_zone))::date as "day!"
+        select threads.id, max((comments.created_at at time zone usable_zone(teams.time_zone))::date) as "day!"
         from threads
         join teams on teams.id = threads.team
         join comments on comments.thread = threads.id
-        where threads.proposal = $1 and comments.outcome is not null
-        order by comments.created_at, comments.id
+        where threads.proposal = $1 and comments.outcome in ('agreed', 'risk', 'follow_up', 'parked')
+        group by threads.id
         "#,
         proposal.0,
-    )
-    .fetch_all(db)
-    .await?;
-    let outcomes = rows
-        .into_iter()
-        .map(|row| Ok(OutcomeRow { thread: ThreadId(row.thread), outcome: parse_enum(&row.outcome)?, body: row.body, day: row.day }));
-    outcomes.collect()
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(|row| (ThreadId(row.id), row.day)).collect())
 }

@@ -53,7 +53,7 @@ impl Ending {
         }
     }
 
-    /// Returns whether a merge leaves the thread open, or has to be told what to do with it.
+    /// Returns whether the point's thread still needs something from somebody.
     pub fn is_unsettled(self) -> bool {
         matches!(self, Self::Open | Self::Risk | Self::FollowUp)
     }
@@ -65,7 +65,7 @@ impl Ending {
         match self {
             Self::Open => format!("{starter} waits for an answer"),
             Self::Changed => format!("Changed for {starter}"),
-            Self::Done if is_changed == Some(false) => format!("{by} answered Done, with no change here"),
+            Self::Done if is_changed == Some(false) => format!("{by} answered Done, and kept these words"),
             Self::Done => format!("{by} answered Done"),
             Self::Declined => declined,
             Self::Disagreed if is_own => format!("{starter} disagreed"),
@@ -100,6 +100,8 @@ pub struct Conclusion {
     pub fate: Fate,
     /// Whether the Merge dialog asks: the point is open, or its starter has replied to the answer or reopened it.
     pub needs_choice: bool,
+    /// Whether a meeting has concluded or parked it.
+    pub was_in_meeting: bool,
 }
 
 impl Conclusion {

@@ -13,10 +13,10 @@ pub type LineId = (ThreadId, Option<i32>);
 
 /// Pushes the lines apart, and leaves out one that would only repeat a line at its own height.
 pub fn stack_lines(tops: &BTreeMap<ThreadId, i32>, marks: &[PassageMark]) -> BTreeMap<LineId, i32> {
-    let mut lines: Vec<(i32, LineId, Option<&str>)> = Vec::new();
+    let mut lines: Vec<(i32, LineId, [Option<&str>; 2])> = Vec::new();
     for (mark, top) in marks.iter().filter_map(|mark| Some((mark, *tops.get(&mark.id)?))) {
-        lines.extend(mark.words.as_deref().map(|words| (top, (mark.id, None), Some(words))));
-        lines.extend(mark.rivals.iter().map(|rival| (top, (mark.id, Some(rival.proposal)), None)));
+        lines.extend(mark.words.as_deref().map(|words| (top, (mark.id, None), [mark.ending.as_deref(), Some(words)])));
+        lines.extend(mark.rivals.iter().map(|rival| (top, (mark.id, Some(rival.proposal)), [None; 2])));
     }
     lines.sort_unstable();
     let (mut rows, mut said, mut free) = (BTreeMap::new(), BTreeMap::new(), 0);
@@ -44,6 +44,7 @@ mod tests {
             id: id(number),
             place: Some((0, 1)),
             positions: None,
+            ending: None,
             words: Some(words.into()),
             has_open_question: false,
             is_changed: false,

@@ -24,14 +24,14 @@ pub enum Fate {
     Risk,
     /// Someone is to deal with it by a date.
     FollowUp,
-    /// Pages call it Settled. The thread is resolved.
+    /// Pages call it Settled. The thread is resolved, and the decision lists it among the resolved ones. Older decisions store this fate.
     Dropped,
 }
 
 impl Fate {
     pub const ALL: [Self; 3] = [Self::Dropped, Self::Risk, Self::FollowUp];
 
-    /// Returns the fate of a point that nobody has sorted.
+    /// Returns the fate of an open point in a decision from before points were sorted.
     pub fn default_for(kind: Kind) -> Self {
         if kind == Kind::Nit { Self::Dropped } else { Self::Risk }
     }
@@ -101,8 +101,8 @@ pub struct OpenPoint {
     pub needs_choice: bool,
     /// The day of the meeting that concluded it, as `2027-01-31`.
     pub meeting: Option<String>,
-    /// Whether its latest answer is "Won't do".
-    pub wont_do: bool,
+    /// "Done", "Won't do" or "Dismissed", if that is how it ended.
+    pub tag: Option<String>,
     /// The words of that meeting or that answer.
     pub said: String,
 }

@@ -4,15 +4,15 @@ use api::proposals::GetMergeChoices;
 use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::threads::ThreadRow;
-use model::account::Caller;
-use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
-use model::ids::ThreadId;
+use model::account::{Caller, Person};
+use model::decision::{Fate, MergeChoices, OpenPoint};
+use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
-use model::thread::{Kind, Outcome};
+use model::thread::{Conclusion, Ending, Outcome};
 use rooms::document::Document;
-use time::{Date, Duration};
+use time::Duration;
 
-use super::conclusions::{Conclusions, plain_words};
+use super::conclusions::{Conclusions, is_listed};
 use super::{later_threads, objections};
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::library::designs::describes_what_was_built;
@@ -29,26 +29,17 @@ impl Handle<GetMergeChoices> for Service {
     async fn handle(&self, caller: &Caller, GetMergeChoices { proposal }: GetMergeChoices) -> Result<MergeChoices> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
-        let conclusions = Conclusions::load(&self.db, proposal).await?;
         let context = self.proposal_context(proposal).await?;
         let (later, needs_later_edits) = self.list_later_threads(&context).await?;
         // The others are drafts, which are private.
         let moving = later.iter().copied().filter(|id| rows.iter().any(|row| row.id == *id)).collect();
-        let mut rows: Vec<ThreadRow> = rows.into_iter().filter(|row| conclusions.is_sorted(row) && !later.contains(&row.id)).collect();
-        rows.sort_by_key(|row| (conclusions.meeting(row.id).map_or(Date::MAX, |meeting| meeting.day), row.created, row.id));
-        let threads: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
-        let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
-        let agreed = db::decisions::list_agreed_follow_ups(&self.db, proposal).await?;
         let people = db::decisions::list_assignable(&self.db, proposal, MAX_PEOPLE).await?;
         let due = db::review_requests::find_today(&self.db, grant.team, self.clock.now()).await? + FOLLOW_UP_TIME;
-        let point = |row: ThreadRow| {
-            let assignee = row.assignee.as_ref().filter(|assignee| people.contains(assignee)).and_then(|assignee| assignee.id);
-            let mut point = offer(row, &conclusions, &agreed, &words);
-            point.outcome.person.get_or_insert(assignee.unwrap_or(caller.account));
-            point.outcome.due.get_or_insert_with(|| due.to_string());
-            point
-        };
-        let points = rows.into_iter().map(point).collect();
+        let mut points = self.list_points(proposal, &later, &people).await?;
+        for OpenPoint { outcome, .. } in &mut points {
+            outcome.person.get_or_insert(caller.account);
+            outcome.due.get_or_insert_with(|| due.to_string());
+        }
         let design = context.design;
         let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
         let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
@@ -73,6 +64,37 @@ impl Handle<GetMergeChoices> for Service {
 }
 
 impl Service {
+    /// Lists the points to sort, apart from the `later` ones. A point's assignee is offered for its follow-up if they are one of `people`.
+    async fn list_points(&self, proposal: ProposalId, later: &[ThreadId], people: &[Person]) -> Result<Vec<OpenPoint>> {
+        let conclusions = Conclusions::load(&mut *self.db.acquire().await?, proposal).await?;
+        let listed = || conclusions.points.iter().filter(|(row, conclusion)| is_listed(row, conclusion) && !later.contains(&row.id));
+        let threads: Vec<ThreadId> = listed().map(|(row, _)| row.id).collect();
+        let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
+        let days = db::decisions::list_meeting_days(&self.db, proposal).await?;
+        let point = |(row, conclusion): &(ThreadRow, Conclusion)| {
+            let mut outcome = conclusions.default_outcome(row.id, conclusion);
+            let assignee = row.assignee.as_ref().filter(|assignee| people.contains(assignee));
+            outcome.person = outcome.person.or(assignee.and_then(|assignee| assignee.id));
+            if conclusion.was_in_meeting && conclusion.fate != Fate::FollowUp {
+                outcome.words.clone_from(&conclusion.answer);
+            }
+            OpenPoint {
+                kind: row.kind,
+                by: row.by.clone(),
+                words: words.beginning(row.id),
+                // A follow-up whose person has left needs another.
+                needs_choice: conclusion.needs_choice || outcome.fate != conclusion.fate,
+                outcome,
+                meeting: days.get(&row.id).filter(|_| conclusion.was_in_meeting).map(ToString::to_string),
+                tag: tag(conclusion.ending).map(Into::into),
+                said: conclusion.answer.clone(),
+            }
+        };
+        let mut points: Vec<OpenPoint> = listed().map(point).collect();
+        points.sort_by_key(|point| (point.meeting.is_none(), point.meeting.clone()));
+        Ok(points)
+    }
+
     /// Lists the threads that a merge would move to a new proposal with the later edits, and says if one of them rules that merge out.
     async fn list_later_threads(&self, context: &ProposalContext) -> Result<(Vec<ThreadId>, Option<String>)> {
         let Some(newest) = db::revisions::find_latest(&self.db, context.proposal).await? else { return Ok(Default::default()) };
@@ -88,35 +110,11 @@ impl Service {
     }
 }
 
-fn offer(row: ThreadRow, conclusions: &Conclusions, agreed: &[ThreadOutcome], words: &FirstWords) -> OpenPoint {
-    let (meeting, wont_do) = (conclusions.meeting(row.id), conclusions.wont_do(row.id));
-    let mut outcome = agreed_or(Fate::default_for(row.kind), row.id, agreed);
-    let chosen = match meeting.map(|meeting| meeting.outcome) {
-        Some(Outcome::Risk) => Some(Fate::Risk),
-        Some(Outcome::Agreed) => Some(Fate::Dropped),
-        _ if outcome.fate == Fate::FollowUp => Some(Fate::FollowUp),
-        // Its person has left, so it needs another.
-        Some(Outcome::FollowUp) if row.resolved.is_none() => None,
-        _ => (row.resolved.is_some() || row.kind == Kind::Nit).then_some(Fate::Dropped),
-    };
-    outcome.fate = chosen.unwrap_or(outcome.fate);
-    if let Some(meeting) = meeting.filter(|_| outcome.fate != Fate::FollowUp) {
-        outcome.words = plain_words(meeting);
+fn tag(ending: Ending) -> Option<&'static str> {
+    match ending {
+        Ending::Done | Ending::Changed => Some(Outcome::Done.label()),
+        Ending::Declined => Some(Outcome::WontDo.label()),
+        Ending::Overruled => Some("Dismissed"),
+        _ => None,
     }
-    OpenPoint {
-        outcome,
-        needs_choice: chosen.is_none(),
-        meeting: meeting.map(|meeting| meeting.day.to_string()),
-        wont_do: wont_do.is_some(),
-        said: meeting.or(wont_do).map_or_default(plain_words),
-        words: words.beginning(row.id),
-        kind: row.kind,
-        by: row.by,
-    }
-}
-
-/// A follow-up that was agreed earlier stays one.
-pub(super) fn agreed_or(fate: Fate, thread: ThreadId, agreed: &[ThreadOutcome]) -> ThreadOutcome {
-    let unsorted = || ThreadOutcome { thread, fate, words: String::new(), person: None, due: None };
-    agreed.iter().find(|outcome| outcome.thread == thread).cloned().unwrap_or_else(unsorted)
 }

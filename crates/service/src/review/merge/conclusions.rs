@@ -1,53 +1,51 @@
-//! What meetings and authors have said about a proposal's points, which the merge starts from.
+//! How a proposal's points have ended so far, which the merge starts from.
 
 use std::collections::HashMap;
 
-use db::decisions::OutcomeRow;
 use db::threads::ThreadRow;
-use model::decision::{MAX_WORDS, ThreadOutcome};
+use model::decision::{Fate, ThreadOutcome};
 use model::ids::{ProposalId, ThreadId};
-use model::sentence::truncate_quote;
-use model::thread::Outcome;
-use sqlx::PgExecutor;
+use model::thread::{Conclusion, Ending};
+use sqlx::PgConnection;
 
-/// Each thread's outcomes, oldest first.
-pub(super) struct Conclusions(HashMap<ThreadId, Vec<OutcomeRow>>);
+use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::discussion::threads::endings::load_endings;
+
+pub(super) struct Conclusions {
+    pub points: Vec<(ThreadRow, Conclusion)>,
+    /// The follow-ups whose person can still take them.
+    agreed: HashMap<ThreadId, ThreadOutcome>,
+}
 
 impl Conclusions {
-    pub(super) async fn load(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Self> {
-        let mut threads: HashMap<ThreadId, Vec<OutcomeRow>> = HashMap::new();
-        for row in db::decisions::list_outcomes(db, proposal).await? {
-            threads.entry(row.thread).or_default().push(row);
+    pub(super) async fn load(db: &mut PgConnection, proposal: ProposalId) -> sqlx::Result<Self> {
+        let mut rows = db::threads::list_by_proposal(&mut *db, proposal, MAX_OPEN_THREADS).await?;
+        rows.retain(|row| row.proposal.is_some() && row.kind.is_point());
+        rows.sort_by_key(|row| (row.created, row.id));
+        let mut endings = load_endings(db, &rows.iter().map(|row| row.id).collect::<Vec<_>>()).await?;
+        let agreed = db::decisions::list_agreed_follow_ups(db, proposal).await?;
+        Ok(Self {
+            points: rows.into_iter().filter_map(|row| endings.remove(&row.id).map(|conclusion| (row, conclusion))).collect(),
+            agreed: agreed.into_iter().map(|outcome| (outcome.thread, outcome)).collect(),
+        })
+    }
+
+    /// Returns what becomes of a point unless the person who merges chooses otherwise. A follow-up whose person has left is a risk.
+    pub(super) fn default_outcome(&self, thread: ThreadId, conclusion: &Conclusion) -> ThreadOutcome {
+        let words = if conclusion.ending == Ending::Risk { conclusion.answer.clone() } else { String::new() };
+        let risk = ThreadOutcome::risk(thread, words);
+        match conclusion.fate {
+            Fate::FollowUp => self.agreed.get(&thread).cloned().unwrap_or(risk),
+            fate => ThreadOutcome { fate, ..risk },
         }
-        Ok(Self(threads))
-    }
-
-    /// Returns what the latest meeting concluded. A point is no longer settled once its starter has said "Not yet".
-    pub(super) fn meeting(&self, thread: ThreadId) -> Option<&OutcomeRow> {
-        let rows = self.0.get(&thread)?;
-        let at = rows.iter().rposition(|row| row.outcome.is_from_meeting())?;
-        let is_disputed = rows[at].outcome == Outcome::Agreed && rows[at..].iter().any(|row| row.outcome == Outcome::NotYet);
-        (!is_disputed).then_some(&rows[at])
-    }
-
-    /// Returns the latest outcome, if that is "Won't do".
-    pub(super) fn wont_do(&self, thread: ThreadId) -> Option<&OutcomeRow> {
-        self.0.get(&thread)?.last().filter(|row| row.outcome == Outcome::WontDo)
-    }
-
-    /// Returns the risk that a meeting accepted.
-    pub(super) fn risk(&self, thread: ThreadId) -> Option<ThreadOutcome> {
-        self.meeting(thread).filter(|row| row.outcome == Outcome::Risk).map(|row| ThreadOutcome::risk(thread, plain_words(row)))
-    }
-
-    /// Returns whether the merge sorts this thread.
-    pub(super) fn is_sorted(&self, row: &ThreadRow) -> bool {
-        let is_concluded = self.meeting(row.id).or_else(|| self.wont_do(row.id)).is_some();
-        row.proposal.is_some() && row.kind.is_point() && (row.resolved.is_none() || is_concluded)
     }
 }
 
-/// Returns as much of an outcome as a risk can hold. The ellipsis counts too.
-pub(super) fn plain_words(row: &OutcomeRow) -> String {
-    truncate_quote(&render::strip_markup(&row.body), MAX_WORDS - 1)
+/// Returns whether the Merge dialog lists a point. It shows disagreements apart from the points.
+pub(super) fn is_listed(row: &ThreadRow, conclusion: &Conclusion) -> bool {
+    match conclusion.ending {
+        Ending::Disagreed => false,
+        Ending::Declined => true,
+        _ => row.resolved.is_none() || conclusion.was_in_meeting,
+    }
 }

@@ -1,4 +1,4 @@
-//! Gives each open point of a merge its fate: it stays as a risk, becomes a follow-up, or is dropped.
+//! Gives each open point of a merge its fate: it stays as a risk, becomes a follow-up, or is settled.
 
 use api::input::parse_date;
 use db::context::ProposalContext;
@@ -6,17 +6,15 @@ use db::decisions::NewFollowUp;
 use db::inbox::Notification;
 use db::threads::ThreadRow;
 use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, ThreadOutcome};
-use model::ids::{AccountId, ProposalId, ThreadId};
+use model::ids::{AccountId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use model::input::text_fields;
-use model::thread::Kind;
+use model::thread::{Conclusion, Ending, Kind};
 use platform::clock::fresh_id;
 use time::Date;
 
-use super::choices::agreed_or;
-use super::conclusions::Conclusions;
+use super::conclusions::{Conclusions, is_listed};
 use crate::change::Change;
-use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::resolve::reject_open_suggestion;
 use crate::review::decisions::words::FirstWords;
 use crate::{Error, Result};
@@ -33,49 +31,53 @@ pub(super) fn added_risks(risks: &[String]) -> Result<Vec<ThreadOutcome>> {
     risks.iter().map(added).collect()
 }
 
-/// Reopens the resolved points that become risks or follow-ups, so that they move to the accepted text like the others. A point
-/// that was given words counts too, because somebody may have resolved it a moment ago, and a decision cannot be completed later.
-pub(super) async fn reopen_unsettled(
-    change: &mut Change,
-    proposal: ProposalId,
-    conclusions: &Conclusions,
-    given: &[ThreadOutcome],
-) -> Result<()> {
-    let rows = db::threads::list_by_proposal(&mut *change.tx, proposal, MAX_OPEN_THREADS).await?;
-    let is_unsettled = |row: &ThreadRow| match given.iter().find(|outcome| outcome.thread == row.id) {
-        Some(outcome) => outcome.fate != Fate::Dropped && (conclusions.is_sorted(row) || !outcome.words.trim().is_empty()),
-        None => conclusions.risk(row.id).is_some(),
-    };
-    for row in &rows {
-        if row.resolved.is_some() && row.proposal.is_some() && row.kind.is_point() && is_unsettled(row) {
-            db::threads::reopen(&mut change.tx, row.id).await?;
-            // It did not block the merge, and the record must not say so.
-            if row.kind == Kind::Blocking {
-                db::threads::update_kind(&mut change.tx, row.id, Kind::Question).await?;
-            }
+/// Resolves the points that have ended, and returns the outcomes of the others, oldest first. Those are open afterwards, so that they
+/// move to the accepted text. An outcome that is given for any other thread is ignored.
+pub(super) async fn decide(change: &mut Change, context: &ProposalContext, given: &[ThreadOutcome]) -> Result<Vec<ThreadOutcome>> {
+    let conclusions = Conclusions::load(&mut change.tx, context.proposal).await?;
+    let mut outcomes = Vec::new();
+    for (row, conclusion) in &conclusions.points {
+        let default = conclusions.default_outcome(row.id, conclusion);
+        // Somebody may have resolved a point a moment ago. Words for it still count, because a decision cannot be completed later.
+        let counts = |given: &&ThreadOutcome| row.resolved.is_none() || is_listed(row, conclusion) || !given.words.trim().is_empty();
+        let outcome = match given.iter().find(|given| given.thread == row.id).filter(counts) {
+            Some(given) => validate(change, context, given, &default).await?,
+            None => default,
+        };
+        if outcome.fate == Fate::Dropped {
+            settle(change, row, conclusion).await?;
+        } else {
+            keep_open(change, row).await?;
+            outcomes.push(outcome);
         }
     }
-    Ok(())
+    Ok(outcomes)
 }
 
-/// Returns an outcome for each open point, oldest first. One that is given for any other thread is ignored.
-pub(super) async fn decide(
-    change: &mut Change,
-    context: &ProposalContext,
-    open: &[ThreadRow],
-    (conclusions, agreed): (&Conclusions, &[ThreadOutcome]),
-    given: &[ThreadOutcome],
-) -> Result<Vec<ThreadOutcome>> {
-    let mut outcomes = Vec::new();
-    for point in open.iter().rev().filter(|thread| thread.kind.is_point()) {
-        // A merge resolves no thread unless it is told to.
-        let default = agreed_or(Fate::Risk, point.id, agreed);
-        outcomes.push(match given.iter().find(|outcome| outcome.thread == point.id) {
-            Some(outcome) => validate(change, context, outcome, &default).await?,
-            None => conclusions.risk(point.id).unwrap_or(default),
-        });
+/// An open suggestion counts as rejected only if somebody declined it.
+async fn settle(change: &mut Change, row: &ThreadRow, conclusion: &Conclusion) -> sqlx::Result<()> {
+    if row.resolved.is_some() {
+        return Ok(());
     }
-    Ok(outcomes)
+    if matches!(conclusion.ending, Ending::Declined | Ending::Disagreed | Ending::Overruled) {
+        reject_open_suggestion(change, row.id).await?;
+    }
+    if row.due.is_some() {
+        db::decisions::cancel_follow_ups(&mut change.tx, &[row.id]).await?;
+    }
+    db::threads::resolve(&mut change.tx, row.id, change.by.account, change.at).await
+}
+
+async fn keep_open(change: &mut Change, row: &ThreadRow) -> sqlx::Result<()> {
+    if row.resolved.is_none() {
+        return Ok(());
+    }
+    db::threads::reopen(&mut change.tx, row.id).await?;
+    // It did not block the merge, and the record must not say so.
+    if row.kind == Kind::Blocking {
+        db::threads::update_kind(&mut change.tx, row.id, Kind::Question).await?;
+    }
+    Ok(())
 }
 
 /// Returns the outcome with only what its fate needs.
@@ -108,10 +110,6 @@ pub(super) async fn apply(change: &mut Change, context: &ProposalContext, outcom
     let (follow_ups, others): (Vec<&ThreadOutcome>, Vec<&ThreadOutcome>) = outcomes.iter().partition(|one| one.fate == Fate::FollowUp);
     let threads = |outcomes: &[&ThreadOutcome]| outcomes.iter().map(|outcome| outcome.thread).collect::<Vec<ThreadId>>();
     db::decisions::cancel_follow_ups(&mut change.tx, &threads(&others)).await?;
-    for dropped in others.into_iter().filter(|outcome| outcome.fate == Fate::Dropped) {
-        reject_open_suggestion(change, dropped.thread).await?;
-        db::threads::resolve(&mut change.tx, dropped.thread, change.by.account, change.at).await?;
-    }
     let first_words = FirstWords::load_in(&mut change.tx, &threads(&follow_ups), change.at).await?;
     for follow_up in follow_ups {
         let (thread, (person, due)) = (follow_up.thread, person_and_date(follow_up)?);

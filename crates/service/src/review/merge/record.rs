@@ -3,12 +3,13 @@
 use db::decisions::NewDecision;
 use db::threads::ThreadRow;
 use model::decision::{OpenRisk, ThreadOutcome};
-use model::ids::RiskId;
+use model::ids::{RiskId, ThreadId};
 use platform::clock::fresh_id;
 
 use super::PreparedMerge;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::discussion::threads::endings::load_endings;
 use crate::review::decisions::disagreements;
 
 /// Records the decision, with the threads that are open and what becomes of them.
@@ -29,8 +30,10 @@ pub(super) async fn decision(
     let mut awaited = db::review_requests::list_awaited(&mut *change.tx, context.proposal).await?;
     awaited.sort_unstable();
     let mut disagreements = disagreements::collect(&mut change.tx, (context.proposal, context.number), gate_input, change.at).await?;
+    let rows = db::threads::list_by_proposal(&mut *change.tx, context.proposal, MAX_OPEN_THREADS).await?;
+    let threads: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
     // A dismissed comment about the later edits has moved on with them.
-    let has_moved = |thread| gate_input.facts.dismissed.iter().any(|one| one.thread == thread) && open.iter().all(|row| row.id != thread);
+    let has_moved = |thread| gate_input.facts.dismissed.iter().any(|one| one.thread == thread) && !threads.contains(&thread);
     disagreements.retain(|disagreement| !disagreement.thread.is_some_and(has_moved));
     for disagreement in &mut disagreements {
         // Its thread may also become a risk, which is retired by the thread's id.
@@ -57,7 +60,8 @@ pub(super) async fn decision(
         at: change.at,
     };
     db::decisions::insert(&mut change.tx, new).await?;
-    db::decisions::save_resolved_threads(&mut change.tx, context.design, *version, MAX_OPEN_THREADS).await
+    let endings = load_endings(&mut change.tx, &threads).await?;
+    db::decisions::save_resolved_threads(&mut change.tx, (context.design, *version), &endings, MAX_OPEN_THREADS).await
 }
 
 fn risk(thread: &ThreadRow) -> OpenRisk {

@@ -3,13 +3,14 @@
 use api::designs::{ArchiveDesign, CreateProposal, DeleteDesign, GetClearance, GetDecision, ListFollowUps};
 use api::proposals::{CloseProposal, GetMergeChoices, MergeProposal, ReopenProposal};
 use api::standing::GetStanding;
-use api::threads::{EditComment, ListThreads, Reply, ResolveThread};
+use api::threads::{EditComment, ListThreads, PostReply, Reply, ResolveThread};
 use model::account::Caller;
 use model::decision::{Decision, Decisions, Fate, FollowUp, ThreadOutcome};
 use model::ids::{ProposalId, ThreadId};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
-use model::thread::Kind;
+use model::suggestion::SuggestionState;
+use model::thread::{Ending, Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
@@ -75,17 +76,35 @@ async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgP
     assert_eq!(risks, [("It doubles the disk", "Bo"), ("Why?", "Cy")]);
     let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
     assert_eq!(threads.iter().filter(|thread| thread.resolved.is_some()).map(|thread| thread.id).collect::<Vec<_>>(), [nit]);
-    assert_eq!(record(&world).await.outcomes.len(), 3);
+    assert_eq!(record(&world).await.outcomes.len(), 2);
 }
 
 #[testkit::test]
-async fn a_merge_without_outcomes_resolves_no_thread(db: PgPool) {
+async fn a_merge_without_outcomes_keeps_how_each_point_ended(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.start_thread(&world.bo, proposal, "entries", Kind::Nit).await;
-    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
-    let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
-    assert_eq!(threads.iter().map(|thread| thread.resolved.is_some()).collect::<Vec<_>>(), [false]);
+    let nit = world.start_thread(&world.bo, proposal, "entries", Kind::Nit).await;
+    let unanswered = world.start_thread(&world.bo, proposal, "table", Kind::Question).await;
+    let declined = world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
+    let by_hand = world.suggest(proposal, "Storage", "Tables").await;
+    for (thread, outcome) in [(declined, Outcome::WontDo), (by_hand, Outcome::Done)] {
+        let answer = PostReply { thread, body: "See above.".into(), outcome: Some(outcome), once: false, changes: Vec::new() };
+        world.service.call(&world.ada, answer).await.unwrap();
+    }
+    let offered = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().points;
+    assert_eq!(offered.iter().filter(|point| point.needs_choice).map(|point| point.outcome.thread).collect::<Vec<_>>(), [unanswered]);
+
+    world.service.call(&world.di, MergeProposal::new(proposal, 1)).await.unwrap();
+    let record = record(&world).await;
+    assert_eq!(record.accepted_risks.iter().map(|risk| risk.thread).collect::<Vec<_>>(), [Some(unanswered)]);
+    let settled: Vec<_> = record.settled.iter().map(|one| (one.thread, one.ending, one.resolver.name.as_str(), one.outcome)).collect();
+    let expected = [
+        (nit, Some(Ending::Settled), "Bo", None),
+        (declined, Some(Ending::Declined), "Ada", None),
+        (by_hand, Some(Ending::Done), "Ada", Some(SuggestionState::Open)),
+    ];
+    assert_eq!(settled, expected);
+    assert_eq!(audit_error(&world).await, None);
 }
 
 #[testkit::test]

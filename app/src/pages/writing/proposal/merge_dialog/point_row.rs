@@ -28,7 +28,7 @@ impl Choice {
 }
 
 pub(super) fn point_row(point: OpenPoint, sorting: Sorting) -> AnyView {
-    let OpenPoint { kind, by, words, wont_do, said, outcome: offered, .. } = point.clone();
+    let OpenPoint { kind, by, words, tag, said, outcome: offered, .. } = point.clone();
     let (choice, thread) = (Choice { point: StoredValue::new(point), sorting }, offered.thread);
     let fate = Memo::new(move |_| choice.outcome().map(|outcome| outcome.fate));
     let segment = move |own: Fate| {
@@ -55,7 +55,7 @@ pub(super) fn point_row(point: OpenPoint, sorting: Sorting) -> AnyView {
     view! {
         <li id=format!("merge-{thread}") class:unsorted=move || fate.get().is_none()>
             <Avatar person=by size="small"/>
-            <p><span class="aside">{starter}</span>{words} " " <KindTag kind/> {wont_do.then(|| view! { " " <span class="tag badge">"Won’t do"</span> })}</p>
+            <p><span class="aside">{starter}</span>{words} " " <KindTag kind/> {tag.map(|tag| view! { " " <span class="tag badge">{tag}</span> })}</p>
             <div class="segments small" role="group" aria-label=group>{Fate::ALL.into_iter().map(segment).collect_view()}</div>
             {details}
             {move || is_missing().then(|| view! { <p class="merge-fields missing" role="alert">"Choose Settled, Risk or Follow-up."</p> })}

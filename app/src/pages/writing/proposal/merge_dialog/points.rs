@@ -59,10 +59,10 @@ fn group(meeting: Option<String>, sorting: Sorting) -> AnyView {
     let title = meeting.as_deref().map_or_else(|| "From the review".into(), |day| format!("From the meeting on {}", say_stored_date(day)));
     let points = move || sorting.points().into_iter().filter(|point| point.meeting == meeting).collect::<Vec<_>>();
     // A row is drawn anew when what it offers changes.
-    let key = |OpenPoint { kind, words, outcome, needs_choice, wont_do, said, .. }: &OpenPoint| {
+    let key = |OpenPoint { kind, words, outcome, needs_choice, tag, said, .. }: &OpenPoint| {
         let fate = Fate::ALL.iter().position(|fate| *fate == outcome.fate);
         let offer = (*needs_choice, fate, outcome.words.clone(), outcome.person, outcome.due.clone());
-        (outcome.thread, *kind, *wont_do, offer, format!("{words}{said}"))
+        (outcome.thread, *kind, tag.clone(), offer, format!("{words}{said}"))
     };
     let label = title.clone();
     view! {

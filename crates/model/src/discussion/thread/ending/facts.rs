@@ -75,11 +75,12 @@ impl PointFacts {
             is_changed: None,
             fate,
             needs_choice: ending == Ending::Open || is_doubted,
+            was_in_meeting: self.meeting().is_some(),
         }
     }
 
     /// Returns what the latest meeting concluded. A point is no longer settled once its starter has said "Not yet".
-    pub fn meeting(&self) -> Option<&Statement> {
+    fn meeting(&self) -> Option<&Statement> {
         let meeting = self.newest(|outcome| outcome.is_some_and(Outcome::is_from_meeting))?;
         let latest = self.newest(|outcome| outcome.is_some_and(|outcome| outcome == Outcome::NotYet || outcome.is_from_meeting()))?;
         (meeting.outcome != Some(Outcome::Agreed) || latest.outcome != Some(Outcome::NotYet)).then_some(meeting)
@@ -117,7 +118,8 @@ impl PointFacts {
             Some(_) => self.is_asked_again(),
         };
         if is_waiting && self.can_be_open() {
-            return (Ending::Open, &self.starter, "");
+            let doubt = self.newest(|outcome| outcome.is_some()).filter(|_| self.is_asked_again());
+            return doubt.map_or((Ending::Open, &self.starter, ""), |doubt| doubt.ends_as(Ending::Open));
         }
         answer.unwrap_or((Ending::Settled, &self.starter, ""))
     }

@@ -100,7 +100,7 @@ fn only_a_choice_an_unanswered_question_or_a_not_yet_makes_a_risk() {
 fn a_label_claims_a_change_or_its_absence_only_where_the_texts_agree() {
     let compared = |outcome, is_changed| said(&point(&[Some(outcome)]).conclude().with_change(is_changed));
     assert_eq!(compared(Done, true), "Changed for Fay: Take B");
-    assert_eq!(compared(Done, false), "Mira answered Done, with no change here: 1");
+    assert_eq!(compared(Done, false), "Mira answered Done, and kept these words: 1");
     assert_eq!(compared(WontDo, false), "Mira kept this: 1");
     assert_eq!(compared(WontDo, true), "Mira declined Fay’s comment: 1");
 }

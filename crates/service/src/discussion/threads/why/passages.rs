@@ -109,7 +109,9 @@ fn unplaced(events: &[Event], focus: &Focus) -> impl Iterator<Item = Passage> {
 fn in_order(events: &[Event], mut indexes: Vec<usize>) -> Vec<usize> {
     indexes.sort_by_key(|&index| {
         let Event { entry, since, .. } = &events[index];
-        (entry.kind != EntryKind::OpenQuestion, entry.kind != EntryKind::Proposed, Reverse((*since, entry.at)))
+        // Among the points of one review, a disagreement leads.
+        let is_disputed = entry.thread.as_ref().and_then(|thread| thread.ending.as_ref()).is_some_and(|one| one.disagreement.is_some());
+        (entry.kind != EntryKind::OpenQuestion, entry.kind != EntryKind::Proposed, Reverse((*since, is_disputed, entry.at)))
     });
     indexes
 }

@@ -9,7 +9,7 @@ use model::anchor::IndexedText;
 use model::ids::ThreadId;
 use model::sentence::truncate_quote;
 use model::thread::Comment;
-use model::why::{EntryKind, HistoryEntry, PassageHistory, PassageMark, Piece, Rival};
+use model::why::{EntryEnding, EntryKind, HistoryEntry, PassageHistory, PassageMark, Piece, Rival};
 
 use super::super::list::by_thread;
 use super::events::Event;
@@ -87,13 +87,14 @@ impl Service {
                         continue;
                     }
                     let words = comments_of(event, &comments).map(|comment| FRAME_BYTES + comment.body.len());
-                    repeated += FRAME_BYTES + thread.quote.len() + words.sum::<usize>();
+                    let ending = thread.ending.as_ref().map_or(0, |ending| FRAME_BYTES + ending.words.len());
+                    repeated += FRAME_BYTES + thread.quote.len() + ending + words.sum::<usize>();
                 }
                 events.push(event);
             }
             if !events.is_empty() {
                 let source = passage.place.map(|(sentence, _)| source(sentence));
-                histories.push(PassageHistory { mark, source, entries: entries(&events, &comments) });
+                histories.push(PassageHistory { mark, source, entries: entries(explanation, passage, &events, &comments) });
             }
         }
         Ok(histories)
@@ -103,6 +104,13 @@ impl Service {
 /// A passage can hold both a thread and what its answer carried, or several carried changes.
 fn is_same_entry(one: &HistoryEntry, other: &HistoryEntry) -> bool {
     one.kind == other.kind && one.thread.as_ref().zip(other.thread.as_ref()).is_some_and(|(one, other)| one.id == other.id)
+}
+
+/// Returns how an event's point ended for this passage. A change that its answer carried here counts more than its unchanged quote.
+fn ending_in<'a>(explanation: &'a Explanation, passage: &Passage, event: &'a Event) -> Option<&'a EntryEnding> {
+    let own = event.entry.thread.as_ref().filter(|thread| thread.ending.is_some())?;
+    let mut threads = passage.events.iter().filter_map(|&index| explanation.events[index].entry.thread.as_ref());
+    threads.find(|thread| thread.id == own.id && thread.is_carried).unwrap_or(own).ending.as_ref()
 }
 
 fn comments_of<'a>(event: &'a Event, comments: &'a HashMap<ThreadId, Vec<Comment>>) -> impl Iterator<Item = &'a Comment> {
@@ -120,11 +128,13 @@ fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
     // An answered question is no reason, and leads only if there is nothing else.
     let lead = events().find(|event| !matches!(event.entry.kind, EntryKind::Proposed | EntryKind::Question));
     let lead = lead.or_else(|| events().find(|event| event.entry.kind == EntryKind::Question));
+    let (ending, words) = lead.map(|event| line(event, ending_in(explanation, passage, event))).unzip();
     PassageMark {
         id: passage.id,
         place: passage.place.map(|(_, marked)| explanation.own.as_ref().map_or(marked, |own| own.carry(marked))),
         positions: None,
-        words: lead.map(first_words),
+        ending: ending.flatten(),
+        words,
         has_open_question: lead.is_some_and(|event| event.entry.kind == EntryKind::OpenQuestion),
         is_changed: passage.is_changed,
         threads: explanation.threads_of(passage).collect(),
@@ -132,21 +142,33 @@ fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
     }
 }
 
-fn first_words(Event { entry, opening, place, .. }: &Event) -> String {
-    let markdown = entry.thread.as_ref().map(|thread| if opening.is_empty() { thread.quote.as_str() } else { opening.as_str() });
-    let words =
-        markdown.map_or_else(|| entry.reason.clone(), |all| render::strip_markup(&all[..all.floor_char_boundary(MAX_PARSED_BYTES)]));
+/// Returns how a point ended, if the event is one, and the words that follow.
+fn line(event: &Event, ending: Option<&EntryEnding>) -> (Option<String>, String) {
+    let Event { entry, place, .. } = event;
     // The line stands beside other words than those that it is about.
     let prefix = match entry.kind {
         EntryKind::Amended if place.is_some_and(|(from, to)| from == to) => "Text removed: ",
         kind if entry.is_outdated && kind != EntryKind::OpenQuestion => "Amended since: ",
         _ => "",
     };
-    format!("{prefix}{}", truncate_quote(&words, MARK_CHARS))
+    match ending {
+        Some(ending) => (Some(format!("{prefix}{}", ending.label)), truncate_quote(&ending.words, MARK_CHARS)),
+        None => (None, format!("{prefix}{}", truncate_quote(&first_words(event), MARK_CHARS))),
+    }
+}
+
+fn first_words(Event { entry, opening, .. }: &Event) -> String {
+    let markdown = entry.thread.as_ref().map(|thread| if opening.is_empty() { thread.quote.as_str() } else { opening.as_str() });
+    markdown.map_or_else(|| entry.reason.clone(), |all| render::strip_markup(&all[..all.floor_char_boundary(MAX_PARSED_BYTES)]))
 }
 
 /// A proposal gets one entry for all that it changed in the passage.
-fn entries(events: &[&Event], comments: &HashMap<ThreadId, Vec<Comment>>) -> Vec<HistoryEntry> {
+fn entries(
+    explanation: &Explanation,
+    passage: &Passage,
+    events: &[&Event],
+    comments: &HashMap<ThreadId, Vec<Comment>>,
+) -> Vec<HistoryEntry> {
     let is_same_change = |one: &&Event, other: &&Event| {
         one.entry.thread.is_none() && (one.entry.kind, one.entry.proposal) == (other.entry.kind, other.entry.proposal)
     };
@@ -159,6 +181,7 @@ fn entries(events: &[&Event], comments: &HashMap<ThreadId, Vec<Comment>>) -> Vec
         }
         if let Some(thread) = &mut entry.thread {
             thread.comments = comments_of(same[0], comments).cloned().collect();
+            thread.ending = ending_in(explanation, passage, same[0]).cloned();
         }
         // An argument is about its sentence, whichever words of it were selected.
         let is_amended = entries.iter().any(|newer| newer.kind == EntryKind::Amended && newer.version > entry.version);

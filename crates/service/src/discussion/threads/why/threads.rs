@@ -8,9 +8,11 @@ use db::threads::ThreadRow;
 use model::account::Person;
 use model::ids::{AccountId, ProposalId, ThreadId};
 use model::revision::ComparisonSide;
+use model::thread::Conclusion;
 use model::why::{EntryKind, EntryThread, HistoryEntry};
 
 use super::super::ask::find_owner;
+use super::super::endings::load_endings;
 use super::super::questions::find_waiting;
 use super::events::Event;
 use super::lineage::Lineage;
@@ -22,7 +24,7 @@ const MAX_DEBATES: i64 = 500;
 /// One request places the threads of at most this many proposals, because each costs loading several texts.
 const MAX_PLACED_PROPOSALS: usize = 20;
 
-type Place = Option<(u32, u32)>;
+pub(super) type Place = Option<(u32, u32)>;
 
 /// What is asked in a settled thread after the merge is an entry of its own.
 fn events_of(
@@ -31,12 +33,14 @@ fn events_of(
     late: &[LateComment],
     owner: Option<AccountId>,
     (place, is_outdated): (Place, bool),
+    conclusion: Option<Conclusion>,
 ) -> Vec<Event> {
     let is_asked = row.created > debate.merged;
     let first = late.iter().find(|comment| is_asked || (debate.is_settled && comment.question.is_some()));
     let event = |kind, by: &Person, at, opening: &str, since| {
         let (quote, is_resolved) = (row.passage.quote.clone(), row.resolved.is_some());
         let settled = row.resolved.as_ref().map(|(_, at)| *at).filter(|_| kind == EntryKind::Settled);
+        let ending = conclusion.clone().filter(|_| matches!(kind, EntryKind::Settled | EntryKind::LeftOpen)).map(Into::into);
         let entry = HistoryEntry {
             kind,
             by: by.clone(),
@@ -47,7 +51,16 @@ fn events_of(
             reason: String::new(),
             change: Vec::new(),
             is_outdated: is_outdated && (is_asked || since == debate.merged),
-            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new(), is_carried: false, settled }),
+            thread: Some(EntryThread {
+                id: row.id,
+                quote,
+                is_resolved,
+                change: None,
+                comments: Vec::new(),
+                is_carried: false,
+                settled,
+                ending,
+            }),
         };
         Event { entry, opening: opening.to_owned(), asked: first.map(|first| first.at), place, since }
     };
@@ -87,35 +100,58 @@ impl Service {
             }
         }
         let answers = db::answer_changes::list(&self.db, &ids, None).await?;
+        let endings = load_endings(&mut *self.db.acquire().await?, &ids).await?;
         let (mut events, mut proposals_read, mut answers_read) = (Vec::new(), 0, 0);
-        for ((version, proposal), rows) in by_proposal.into_iter().rev() {
-            let version = version.max(lineage.first);
-            let key =
-                |row: &ThreadRow| self.texts.key_of((row.id, version, &row.passage.quote, row.range.as_ref().map(|range| &range.start)));
-            let mut places: Option<Vec<Place>> = rows.iter().map(|row| self.texts.places().get(&key(row))).collect();
-            // Places are cached, so the next request goes on where this one stops.
-            if places.is_none() && (proposals_read < MAX_PLACED_PROPOSALS || rows.iter().any(|row| Some(row.id) == linked)) {
-                proposals_read += 1;
-                let found = self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?;
-                for row in &rows {
-                    self.texts.places().insert(key(row), found.get(&row.id).copied());
-                }
-                places = Some(rows.iter().map(|row| found.get(&row.id).copied()).collect());
-            }
-            for (row, place) in rows.iter().zip(places.unwrap_or_else(|| vec![None; rows.len()])) {
+        for ((merged, proposal), rows) in by_proposal.into_iter().rev() {
+            let version = merged.max(lineage.first);
+            let is_linked = rows.iter().any(|row| Some(row.id) == linked);
+            let places = self.own_places((proposal, version), &rows, is_linked, &mut proposals_read).await?;
+            // A later version would show the changes of other reviews too.
+            let changed =
+                if version == merged { self.find_changed((lineage.design, version), &rows, &places).await? } else { HashMap::new() };
+            for (row, place) in rows.iter().zip(places) {
                 let is_outdated = place.is_some_and(|place| lineage.has_changed(version, place));
                 let (place, late) = (place.map(|place| lineage.carry(version, place)), late.remove(&row.id).unwrap_or_default());
-                events.extend(events_of(&debates[&row.id], row, &late, owner, (place, is_outdated)));
+                let ending = endings.get(&row.id).cloned().map(|ending| match changed.get(&row.id) {
+                    Some(&is_changed) => ending.with_change(is_changed),
+                    None => ending,
+                });
+                events.extend(events_of(&debates[&row.id], row, &late, owner, (place, is_outdated), ending));
             }
             let carried = self.carried_places(proposal, &rows, &answers, &mut answers_read).await?;
             for (row, place) in carried.into_iter().filter_map(|(thread, place)| Some((rows.iter().find(|row| row.id == thread)?, place))) {
                 let place = (Some(lineage.carry(version, place)), lineage.has_changed(version, place));
-                let mut more = events_of(&debates[&row.id], row, &[], owner, place);
+                let ending = endings.get(&row.id).map(|ending| ending.clone().with_change(true));
+                let mut more = events_of(&debates[&row.id], row, &[], owner, place, ending);
                 more.iter_mut().filter_map(|event| event.entry.thread.as_mut()).for_each(|thread| thread.is_carried = true);
                 events.extend(more);
             }
         }
         Ok(events)
+    }
+
+    /// Returns where a merged proposal's threads are in a version. `read` counts the uncached proposals, and a linked one is always read.
+    async fn own_places(
+        &self,
+        (proposal, version): (ProposalId, i32),
+        rows: &[ThreadRow],
+        is_linked: bool,
+        read: &mut usize,
+    ) -> Result<Vec<Place>> {
+        let key = |row: &ThreadRow| self.texts.key_of((row.id, version, &row.passage.quote, row.range.as_ref().map(|range| &range.start)));
+        if let Some(places) = rows.iter().map(|row| self.texts.places().get(&key(row))).collect::<Option<Vec<Place>>>() {
+            return Ok(places);
+        }
+        // Places are cached, so the next request goes on where this one stops.
+        if *read >= MAX_PLACED_PROPOSALS && !is_linked {
+            return Ok(vec![None; rows.len()]);
+        }
+        *read += 1;
+        let found = self.place_in(proposal, rows.to_vec(), ComparisonSide::Version(version)).await?;
+        for row in rows {
+            self.texts.places().insert(key(row), found.get(&row.id).copied());
+        }
+        Ok(rows.iter().map(|row| found.get(&row.id).copied()).collect())
     }
 
     /// Returns where the changes that a merged proposal's answers carry are in the merged text. `read` counts the uncached proposals.
