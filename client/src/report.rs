@@ -52,6 +52,10 @@ fn review(by: &PersonRef, verdict: &str, revision: i32, summary: &str) -> String
 
 /// `label` is what answers it, and `place` where its passage stands.
 pub fn thread(label: &str, place: Option<&str>, thread: &ThreadItem) -> String {
+    if thread.is_note() {
+        let heading = format!("## {label} · note to the reviewers of revision {} · needs no answer", thread.revision.unwrap_or_default());
+        return paragraphs([heading].into_iter().chain(thread.comments.iter().map(comment)), "");
+    }
     let place = place.unwrap_or(if thread.detached { "its passage is gone" } else { "on the whole proposal" });
     let state = if thread.your_turn { "your turn" } else { &thread.state };
     let section = thread.section.as_ref().map_or_default(|section| format!(", in “{section}”"));

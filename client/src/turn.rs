@@ -29,6 +29,8 @@ pub struct ReviewState {
     pub reviews: Vec<WithJson<ReviewItem>>,
     /// The threads that wait for the token's account, and that none of its programs has just answered.
     pub points: Vec<WithJson<ThreadItem>>,
+    /// The notes to the newest revision that have replies.
+    pub notes: Vec<WithJson<ThreadItem>>,
     pub request: Option<RequestItem>,
     /// Whether it waits for this account's review.
     pub is_asked: bool,
@@ -61,10 +63,11 @@ impl ReviewState {
             |review: &ReviewItem| review.verdict == "request_changes" && awaited.iter().any(|person| person.id == review.by.id);
         reviews.retain(|review| review.stands && review.revision >= newest && !is_answered(review));
         reviews.reverse();
+        let notes = points.extract_if(.., |thread| thread.is_note_with_replies() && thread.revision == Some(newest)).collect();
         // Accepting a suggestion answers it without a word.
         let is_open_to_me = |thread: &ThreadItem| !ends_with_token_of(thread, me) || part != Part::Author && thread.state == "answered";
         points.retain(|thread| thread.your_turn && is_open(&proposal.state) && !proposal.paused && is_open_to_me(thread));
-        Ok(Self { proposal, reviews, points, request, is_asked, has_commented, part })
+        Ok(Self { proposal, reviews, points, notes, request, is_asked, has_commented, part })
     }
 
     /// Returns whether it is merged or closed, or its design was ended.

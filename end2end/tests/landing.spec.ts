@@ -85,7 +85,7 @@ test('a link that is clicked while the page is still starting leads to a working
   await expectState(rita, ['read?text=live', 'Latest', 'Read', 'Finish review'])
 })
 
-test('on a small laptop the text begins within 200 px of the top, plus the request’s note', async ({ team }) => {
+test('on a small laptop the text begins within 200 px of the top, also beside the request’s note', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   for (const { page } of [ann, rita]) await page.setViewportSize({ width: 1280, height: 720 })
   await team.restClient(ann.email).createDesign('Ledger', LEDGER.replace('# Ledger', 'First words.'))
@@ -103,8 +103,8 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
   await ann.page.keyboard.press('ControlOrMeta+Enter')
   await expect(dialog).toBeHidden()
   await open(rita.page, team, '')
-  const note = (await rita.page.getByRole('region', { name: 'Request', exact: true }).boundingBox())!
-  expect(await start(rita.page)).toBeLessThanOrEqual(200 + note.height)
+  await expect(rita.page.getByRole('article', { name: 'Note by Ann' })).toContainText('Is one table enough?')
+  expect(await start(rita.page)).toBeLessThanOrEqual(200)
 })
 
 async function expectState(page: Page, [address, text, mode, filled]: State): Promise<void> {

@@ -89,7 +89,10 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
 
   await open(ann, team, 'read')
   await button(card(ann, 'Why twice?'), 'More about this comment').click()
-  await button(card(ann, 'Why twice?'), 'Resolve').click()
+  await expect(card(ann, 'Why twice?').getByText('Follow-up', { exact: true })).toBeVisible()
+  await expect(button(card(ann, 'Why twice?'), 'Resolve'), 'Done stands in its place').toHaveCount(0)
+  const thread = (await point.getAttribute('id'))!.replace('thread-', '')
+  await callAs(team, `ann@${team.slug}.example.org`, 'threads/resolve', { thread, resolved: true })
   await expect(point).toContainText('Resolved by Ann, text unchanged')
 
   await test.step('a verdict waits for Satisfied, and stops if that fails', async () => {
@@ -250,6 +253,8 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
   await expect(shown).toHaveText([/Which one\?.*This passage is unchanged, and Ann.* named no other change/s])
   await button(sheet, 'All listed comments').click()
   await expect(shown).toHaveText([/Why twice\?\s+Satisfied/, /Which one/])
+  await button(sheet, 'Close').click()
+  await expect(button(rita, 'Comments 1 to check')).toBeVisible()
 })
 
 test('a failed comment stays at its passage, and is neither taken for its twin nor posted twice', async ({ team }) => {

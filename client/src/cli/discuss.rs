@@ -33,7 +33,7 @@ pub async fn threads(connection: &Connection, Threads { subject, all, paging }: 
     let subject = Subject::find(connection, &subject).await?;
     let proposal = subject.proposal().await?;
     let mut threads = subject.api.get::<List<WithJson<ThreadItem>>>(&format!("/proposals/{}/threads", proposal.id)).await?.items;
-    threads.retain(|thread| all || thread.state != "resolved");
+    threads.retain(|thread| all || thread.state != "resolved" || thread.is_note_with_replies());
     let (shown, data) = subject.present(proposal, &threads).await?;
     let text = report::paragraphs(shown, "There are no open threads.");
     // Scripts rely on getting all threads.

@@ -120,7 +120,7 @@ pub async fn wait(connection: &Connection, Wait { subject, until, timeout: secon
     let (shown, points) = subject.present(proposal, &standing.points).await?;
     subject.checkout()?.see(standing.reviews.iter().map(|review| review.id).collect())?;
     let exit = if standing.proposal.state == "closed" || standing.proposal.paused { Exit::No } else { Exit::Done };
-    let data = json!({ "timed_out": false, "proposal": standing.proposal, "reviews": standing.reviews, "points": points });
+    let data = json!({ "timed_out": false, "proposal": standing.proposal, "reviews": standing.reviews, "points": points, "notes": standing.notes });
     Ok(Output::new(report::turn::standing(&standing, shown), data).exit(exit))
 }
 

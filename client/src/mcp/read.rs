@@ -80,7 +80,8 @@ pub async fn points(api: &Api, Points { proposal, resolved }: Points) -> Result<
     let id = find_proposal(api, &proposal).await?.1.id;
     let threads: ThreadList = api.get(&format!("/proposals/{id}/threads")).await?;
     let conflicts: ConflictList = api.get(&format!("/proposals/{id}/conflicts")).await?;
-    let threads = threads.items.iter().filter(|thread| resolved || thread.state != "resolved").map(describe_thread);
+    let threads =
+        threads.items.iter().filter(|thread| resolved || thread.state != "resolved" || thread.is_note_with_replies()).map(describe_thread);
     let conflicts = conflicts.items.iter().map(|conflict| report::conflict(&conflict.id.to_string(), conflict));
     Ok(report::paragraphs(threads.chain(conflicts), "There are no open threads and no conflicts."))
 }

@@ -4,7 +4,7 @@ use api::proposals::answers::NextStepItem;
 use api::reviews::answers::RequestItem;
 use model::sentence::{strip_tags, truncate_quote};
 
-use super::{paragraphs, person, proposal, review, said};
+use super::{paragraphs, person, proposal, review, said, thread};
 use crate::api::answers::newest_revision;
 use crate::turn::ReviewState;
 
@@ -13,7 +13,9 @@ pub fn standing(standing: &ReviewState, points: Vec<String>) -> String {
     let conflicts = standing.proposal.conflicts;
     let conflicts = (conflicts > 0).then(|| format!("Conflicts with the accepted text: {conflicts}."));
     let reviews = standing.reviews.iter().map(|one| review(&one.by, &one.verdict, one.revision, &one.summary));
-    paragraphs([proposal(&standing.proposal)].into_iter().chain(next_step(standing)).chain(reviews).chain(conflicts).chain(points), "")
+    let notes = standing.notes.iter().map(|note| thread(&format!("Thread {}", note.id), None, note));
+    let lead = [proposal(&standing.proposal)].into_iter().chain(next_step(standing));
+    paragraphs(lead.chain(reviews).chain(conflicts).chain(notes).chain(points), "")
 }
 
 /// Returns the step that the proposal's page shows to this account, and which part of it is left to a person.

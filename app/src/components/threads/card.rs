@@ -29,11 +29,12 @@ pub use self::kind::{kind_choice, kind_name};
 use self::line::PointLine;
 pub use self::line::{KindTag, first_words, plain_words};
 use self::passage::CarriedChanges;
+use self::reply::note_reply;
 use self::state::Card;
 pub use self::state::{CardSource, CardState};
 use self::suggestion::SuggestionView;
 use self::tools::CardTools;
-use super::margin::{MarginState, point_mark};
+use super::margin::MarginState;
 use super::outbox::FailedActs;
 use crate::components::override_note;
 
@@ -42,7 +43,7 @@ use crate::components::override_note;
 pub fn ThreadCard(card: Card) -> impl IntoView {
     let (margin, first) = (expect_context::<MarginState>(), card.read_untracked().thread.clone());
     provide_context(card);
-    let (id, suggests) = (first.id, first.suggestion.is_some());
+    let (id, suggests, is_note) = (first.id, first.suggestion.is_some(), first.is_note());
     let name = format!("{} by {}", kind_name(first.kind), first.started_by().map_or("", |by| by.name.as_str()));
     let (thread, state) = (Memo::new(move |_| Thread::clone(&card.read().thread)), Memo::new(move |_| card.read().point));
     let (is_active, is_folded) = (Memo::new(move |_| card.read().is_active), Memo::new(move |_| card.read().is_folded));
@@ -70,7 +71,6 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
             on:focusin=move |_| activate()
             on:click=on_click
         >
-            <span class="thread-mark" aria-hidden="true">{move || point_mark(state.get(), thread.read().number)}</span>
             <Show when=move || is_folded.get()><PointLine thread state/></Show>
             {suggests.then(|| view! { <SuggestionView thread/> })}
             <ol class="thread-comments">
@@ -86,7 +86,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
             <AttachHere thread/>
             <Show when=move || card.read().user.may_discuss>
                 <CardActions thread state is_active/>
-                <CardTools thread state is_active/>
+                {if is_note { note_reply(thread) } else { view! { <CardTools thread state is_active/> }.into_any() }}
             </Show>
         </article>
     }

@@ -30,6 +30,7 @@ mod unseen;
 
 use leptos::prelude::*;
 use model::rail::Group;
+use model::thread::Thread;
 
 use self::accept_all::AcceptAll;
 use self::announcer::CommentAnnouncer;
@@ -92,9 +93,11 @@ pub fn ThreadRail(
         >
             <RailHead rows/>
             <div class="rail-body">
+                <ThreadCards group=Group::Note/>
                 {children()}
                 <AcceptAll/>
                 <ThreadCards group=Group::Summary/>
+                <ThreadCards group=Group::Blocking/>
                 <ThreadGroup name="Detached" group=Group::Detached/>
                 <ThreadGroup name="On the whole text" group=Group::Whole/>
                 <div class="margin-cards">
@@ -133,7 +136,11 @@ fn ThreadGroup(name: &'static str, group: Group) -> impl IntoView {
 #[component]
 fn EmptyRail() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let is_empty = move || margin.threads.with(Vec::is_empty) && margin.composer.draft.with(Option::is_none) && margin.conflicts.get() == 0;
+    let is_empty = move || {
+        margin.threads.with(|all| all.iter().all(Thread::is_note))
+            && margin.composer.draft.with(Option::is_none)
+            && margin.conflicts.get() == 0
+    };
     view! {
         <Show when=move || is_empty() && !margin.is_checking() && margin.outbox.with(Vec::is_empty) && margin.user.may_discuss.get()>
             <p class="margin-empty muted">"Select a passage to comment on it."</p>

@@ -56,7 +56,7 @@ async fn select(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId
                 and coalesce(threads.resolved_at > versions.created_at, true)
                 then not exists (select from retired_risks where design = $1 and risk = threads.id)
             when exists (select from comments where thread = threads.id and changes is not null) then true
-            when threads.kind in ('nit', 'praise') then false
+            when threads.kind in ('nit', 'praise', 'note') then false
             when exists (select from comments where thread = threads.id and outcome = 'agreed') then true
             when threads.resolved_at is null then threads.created_at > versions.created_at
             else threads.kind = 'blocking'

@@ -134,7 +134,6 @@ pub async fn list(
             answered: None,
             assignee: None,
             due: None,
-            number: None,
         });
     }
     Ok((thread_rows, comment_rows))

@@ -99,8 +99,6 @@ pub struct ThreadRow {
     pub assignee: Option<Person>,
     /// The date of a follow-up.
     pub due: Option<Date>,
-    /// Counts the published threads of its proposal. `None` for a draft.
-    pub number: Option<i32>,
 }
 
 impl ThreadRow {
@@ -133,7 +131,7 @@ pub async fn find(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Opt
         select threads.id, threads.proposal, threads.origin, threads.kind, threads.anchor_start, threads.anchor_end, threads.quote,
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
-            threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
+            threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
             assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
             threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads

@@ -66,7 +66,7 @@ pub async fn list(db: impl PgExecutor<'_>, (team, reader): (TeamId, AccountId), 
             case
                 when designs.moved_to is not null then 'was moved to another team'
                 when exists (select from proposals where design = designs.id and number > 1) then 'has a later proposal'
-                when exists (select from threads where design = designs.id) or exists (select from drafts where proposal = first.id)
+                when exists (select from threads where design = designs.id and kind <> 'note') or exists (select from drafts where proposal = first.id)
                     then 'has a comment'
                 when exists (select from named_designs where team = $1 and number = designs.number) then 'is named by a pull request'
                 when exists (select from history where proposal = first.id and verb = 'sent') then 'was sent for review'

@@ -17,7 +17,8 @@ with own as (
     end
     from own join looks on proposal = own.id
     union select owner, 'owner' from designs where id = $1
-    union select author, 'commented' from threads join comments on comments.thread = threads.id where threads.design = $1
+    union select author, 'commented' from threads join comments on comments.thread = threads.id
+        where threads.design = $1 and (threads.kind <> 'note' or comments.id <> threads.id)
     union select account, 'reader' from readers where design = $1
 )
 select accounts.id as "id!", accounts.name as "name!", readers.id as "reader?", members.role as "role!",

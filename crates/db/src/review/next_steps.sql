@@ -48,7 +48,7 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", proposa
                 'can_review', exists (select from eligible where team = designs.team and account = accounts.id) and readable(designs, accounts.id),
                 'is_answered', reviews.verdict = 'request_changes' and reviews.revision = newest.number and exists (
                     select from threads
-                    where threads.proposal = proposals.id and threads.created_by = accounts.id and threads.kind <> 'praise'
+                    where threads.proposal = proposals.id and threads.created_by = accounts.id and threads.kind not in ('praise', 'note')
                         and greatest(threads.answered_at, threads.resolved_at) > reviews.at
                 )
             )

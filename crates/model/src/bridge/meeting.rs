@@ -32,6 +32,7 @@ pub struct MeetingPage {
 pub struct AgendaPoint {
     pub id: ThreadId,
     pub words: String,
+    pub by: Option<crate::account::Person>,
     /// Who raised the point and how long its thread is, or else its outcome.
     pub about: String,
     pub blocking: bool,

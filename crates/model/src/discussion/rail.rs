@@ -5,13 +5,17 @@ mod filter;
 pub use filter::ThreadFilter;
 
 use crate::ids::ThreadId;
-use crate::thread::{Anchor, PointState, ReviewPart, Round, Thread, ThreadPlace};
+use crate::thread::{Anchor, Kind, PointState, ReviewPart, Round, Thread, ThreadPlace};
 
 /// In the rail's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
+    /// The notes to reviewers.
+    Note,
     /// The summaries of requests for changes.
     Summary,
+    /// Only a list has this group. In the margin, a blocking comment stands beside its passage.
+    Blocking,
     Detached,
     Whole,
     Passage,
@@ -23,31 +27,41 @@ pub struct ListedThread {
     pub group: Group,
     pub state: PointState,
     pub is_agreed: bool,
-    pub number: Option<i32>,
 }
 
-/// Returns the threads that match and `kept`, in the order of their passages in the shown text. `places` is sorted by thread.
-pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, round: Round, kept: Option<ThreadId>) -> Vec<ListedThread> {
-    let mut listed: Vec<(u32, ListedThread)> = Vec::new();
+/// What the rail is asked to show.
+#[derive(Clone, Copy)]
+pub struct RailView {
+    pub filter: ThreadFilter,
+    pub round: Round,
+    /// A thread that stays although the filter does not match it.
+    pub kept: Option<ThreadId>,
+}
+
+/// Returns the comments in the order of their passages in the shown text, and in a list the blocking ones first. `places` is sorted by thread.
+pub fn list(threads: &[Thread], places: &[ThreadPlace], RailView { filter, round, kept }: RailView, is_list: bool) -> Vec<ListedThread> {
+    let mut listed: Vec<((Group, u32), ListedThread)> = Vec::new();
     // Inserting is quick for threads that come nearly in order, and spares the first load the code of a sort.
-    for thread in threads.iter().filter(|thread| filter.matches(thread, round) || Some(thread.id) == kept) {
-        let (group, from) = locate(thread, places);
-        let at = listed.partition_point(|(other_from, other)| (other.group, *other_from) <= (group, from));
-        listed.insert(
-            at,
-            (
-                from,
-                ListedThread {
-                    id: thread.id,
-                    group,
-                    state: thread.point_state(round),
-                    is_agreed: thread.is_agreed(),
-                    number: thread.number,
-                },
-            ),
-        );
+    for thread in threads.iter().filter(|thread| filter.matches(thread, round) || (Some(thread.id) == kept && !thread.is_note())) {
+        let place = locate(thread, places);
+        let comes_first = is_list && thread.kind == Kind::Blocking && place.0 != Group::Summary;
+        let group = if comes_first { Group::Blocking } else { place.0 };
+        let at = listed.partition_point(|(other_place, other)| (other.group, *other_place) <= (group, place));
+        listed.insert(at, (place, ListedThread { id: thread.id, group, state: thread.point_state(round), is_agreed: thread.is_agreed() }));
     }
     listed.into_iter().map(|(_, one)| one).collect()
+}
+
+/// Returns the notes that stand above the comments, newest first. An earlier note that nobody has replied to is only among all threads.
+pub fn list_notes(threads: &[Thread], RailView { filter, round, kept }: RailView) -> Vec<ListedThread> {
+    let is_shown = |note: &&Thread| match filter {
+        _ if Some(note.id) == kept => true,
+        ThreadFilter::Open | ThreadFilter::Yours => note.is_current_note(round) || note.comments.len() > 1,
+        ThreadFilter::Resolved => false,
+        ThreadFilter::All => true,
+    };
+    let notes = threads.iter().rev().filter(|thread| thread.is_note()).filter(is_shown);
+    notes.map(|note| ListedThread { id: note.id, group: Group::Note, state: PointState::Settled, is_agreed: false }).collect()
 }
 
 /// Returns a thread's group and where its passage starts: in the shown text, or in the live text until that is known.
@@ -78,19 +92,4 @@ pub fn describe_due(listed: &[ListedThread], unseen: usize) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn point(state: PointState, is_agreed: bool) -> ListedThread {
-        ListedThread { id: ThreadId(uuid::Uuid::nil()), group: Group::Passage, state, is_agreed, number: None }
-    }
-
-    #[test]
-    fn an_agreed_point_needs_no_answer_and_a_resolved_one_nothing() {
-        let (open, agreed, settled) =
-            (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
-        assert_eq!([describe_due(&[open, agreed], 0), describe_due(&[agreed, settled], 0)], ["1 to answer", "1 settled"]);
-        let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
-        assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 comments for you", "No comments left for you"]);
-    }
-}
+mod tests;

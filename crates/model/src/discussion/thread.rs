@@ -4,6 +4,8 @@ mod choice;
 mod choices;
 mod drafts;
 mod ending;
+#[cfg(test)]
+pub(crate) mod examples;
 mod place;
 mod point;
 mod turn;
@@ -37,15 +39,17 @@ pub enum Kind {
     /// A minor point.
     Nit,
     Praise,
+    /// The note that a revision was sent with. It is resolved from the start, and takes only replies.
+    Note,
 }
 
 impl Kind {
-    /// Every kind, in the order of the picker.
+    /// Every kind that a writer can choose, in the order of the picker.
     pub const ALL: [Self; 5] = [Self::Question, Self::Blocking, Self::Suggestion, Self::Nit, Self::Praise];
 
     /// Returns whether a thread of this kind asks for something.
     pub fn is_point(self) -> bool {
-        self != Self::Praise
+        !matches!(self, Self::Praise | Self::Note)
     }
 
     /// Returns the value used in the database and REST.
@@ -56,6 +60,7 @@ impl Kind {
             Self::Suggestion => "suggestion",
             Self::Nit => "nit",
             Self::Praise => "praise",
+            Self::Note => "note",
         }
     }
 }
@@ -66,6 +71,7 @@ impl std::str::FromStr for Kind {
     fn from_str(word: &str) -> Result<Self, String> {
         Self::ALL
             .into_iter()
+            .chain([Self::Note])
             .find(|kind| kind.as_str() == word)
             .ok_or_else(|| format!("“{word}” is not a kind of thread: choose blocking, question, suggestion, nit or praise"))
     }
@@ -158,8 +164,6 @@ pub struct Thread {
     pub in_review: Option<ReviewPart>,
     /// The name of the box, arrow, message or diagram that the quote is the source of.
     pub part: Option<String>,
-    /// Counts the published threads of its proposal, and is the same for everybody. `None` until the thread is published.
-    pub number: Option<i32>,
 }
 
 /// What a thread is to a finished review.
@@ -193,10 +197,9 @@ impl Thread {
             comments,
             in_review,
             part,
-            number,
         } = self;
-        (*id, *draft, *kind, *revision, *yours, *in_review, *number)
-            == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review, other.number)
+        (*id, *draft, *kind, *revision, *yours, *in_review)
+            == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review)
             && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
             && (dismissed, is_locked) == (&other.dismissed, &other.is_locked)
             && (quote, part, suggestion, comments) == (&other.quote, &other.part, &other.suggestion, &other.comments)
@@ -331,7 +334,6 @@ mod tests {
         let id = ThreadId(uuid::Uuid::from_u128(number));
         Thread {
             in_review: None,
-            number: None,
             part: None,
             id,
             draft: false,

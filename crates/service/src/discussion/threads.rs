@@ -26,6 +26,7 @@ mod late_drafts;
 pub(crate) mod list;
 pub(crate) mod locate;
 pub(crate) mod mentions;
+pub(crate) mod notes;
 mod places;
 mod points;
 pub(crate) mod post;
@@ -61,14 +62,21 @@ impl Service {
         Ok((rows, draft_comments))
     }
 
+    /// A note can only be read and discussed.
     pub(crate) async fn authorize_thread(&self, caller: &Caller, thread: ThreadId, permission: Permission) -> Result<(Grant, ThreadRow)> {
-        self.authorize_in_thread(caller, thread, permission, "thread").await
+        let (grant, row) = self.authorize_in_thread(caller, thread, permission, "thread").await?;
+        if !matches!(permission, Permission::Read | Permission::Discuss) {
+            notes::refuse_note(&row)?;
+        }
+        Ok((grant, row))
     }
 
     /// Checks that the caller may answer a thread as one of its proposal's authors.
     pub(crate) async fn authorize_answer(&self, caller: &Caller, thread: ThreadId) -> Result<Grant> {
         let (_, row) = self.authorize_thread(caller, thread, Permission::Read).await?;
-        self.authorize_author(caller, row.page_proposal().ok_or_else(|| Error::not_found("thread"))?, Scope::Agent).await
+        let grant = self.authorize_author(caller, row.page_proposal().ok_or_else(|| Error::not_found("thread"))?, Scope::Agent).await?;
+        notes::refuse_note(&row)?;
+        Ok(grant)
     }
 
     /// Also returns the comment's thread and author.

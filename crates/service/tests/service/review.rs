@@ -14,6 +14,7 @@ mod machines;
 mod merge;
 mod merge_races;
 mod next_steps;
+mod notes;
 mod outcomes;
 mod outlines;
 mod practices;

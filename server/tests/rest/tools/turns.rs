@@ -36,6 +36,25 @@ async fn a_reviewer_has_the_turn_for_each_revision_and_not_for_the_authors_work(
 }
 
 #[testkit::test(slow)]
+async fn an_agent_reads_the_replies_to_its_note_and_has_nothing_to_answer(db: PgPool) {
+    let world = World::new(db).await;
+    let (laptop, (_, id)) = (Laptop::new(&world).await, world.create_design(TEXT).await);
+    world.ada.post(&format!("/proposals/{id}/revisions"), json!({ "reviewers": ["bo@example.org"], "note": "A or B?" })).await.assert_ok();
+    assert_says(&laptop.run(0, &["threads", "D-1"]).await, &["There are no open threads."]);
+    let listed: serde_json::Value = world.ada.get(&format!("/proposals/{id}/threads")).await.json();
+    let note = &listed["items"][0];
+    assert_eq!([&note["kind"], &note["state"], &note["your_turn"]], [&json!("note"), &json!("resolved"), &json!(false)]);
+
+    world.bo.post(&format!("/threads/{}/comments", note["id"].as_str().unwrap()), json!({ "body": "Take B." })).await.assert_ok();
+    let replies = ["needs no answer", "> A or B?", "> Take B."];
+    let told = turn(&world, &world.ada).await;
+    assert_says(&told, &["Not yet."]);
+    assert_says(&told, &replies);
+    assert_says(&call(&world.server, &world.ada.token, "points", json!({ "proposal": "D-1" })).await.unwrap(), &replies);
+    assert_says(&laptop.run(0, &["threads", "D-1"]).await, &replies);
+}
+
+#[testkit::test(slow)]
 async fn sending_to_nobody_says_so_and_lists_who_can_review(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;

@@ -51,6 +51,7 @@ export type Action = "create" | "change" | "same" | "keep" | "skip";
 export type AgendaPoint = {
   id: ThreadId;
   words: string;
+  by: Person | null;
   /** Who raised the point and how long its thread is, or else its outcome. */
   about: string;
   blocking: boolean;
@@ -172,6 +173,7 @@ export type Byline = {
   facts: Array<string>;
   /** "Waiting for Jonas". */
   waiting: string | null;
+  has_several_authors: boolean;
 };
 
 /** A person or group that could be asked to review a proposal. */
@@ -680,7 +682,7 @@ export type KeepFile = {
 };
 
 /** The kind of a thread. */
-export type Kind = "blocking" | "question" | "suggestion" | "nit" | "praise";
+export type Kind = "blocking" | "question" | "suggestion" | "nit" | "praise" | "note";
 
 /** A merge that left later edits out. */
 export type LeftOut = { by: Person; revision: number; version: number };
@@ -1705,8 +1707,6 @@ export type Thread = {
   in_review: ReviewPart | null;
   /** The name of the box, arrow, message or diagram that the quote is the source of. */
   part: string | null;
-  /** Counts the published threads of its proposal, and is the same for everybody. `None` until the thread is published. */
-  number: number | null;
 };
 
 /** A discussion anchored to text. */

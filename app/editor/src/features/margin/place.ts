@@ -2,8 +2,8 @@
 import { fitCard, lowestTopOf, topOf } from "../../base/viewport/cards.ts";
 import { type Card, type Pinned, stack } from "./stack.ts";
 
-/** With the gap between cards, this keeps pins of 20 px apart. */
-const PIN_HEIGHT = 12;
+/** With the gap between cards, this keeps pins of 22 px apart. */
+const PIN_HEIGHT = 16;
 
 export interface Passages {
   /** The text's distance from the window's top. */
@@ -56,6 +56,8 @@ export function placePins(gutter: HTMLElement, { origin, tops, active }: Passage
     written.delete(element);
     return [];
   });
+  // The pins come in the order of the list, which begins with the blocking comments.
+  pins.sort((a, b) => a.wanted - b.wanted);
   move(pins, null);
 }
 

@@ -4,7 +4,7 @@ import { createEl, createIcon } from "../../base/dom/dom.ts";
 import { focusInPlace } from "../../base/viewport/focus.ts";
 import { revealInList } from "../../base/viewport/scroll.ts";
 import type { Attendee } from "./attendee.ts";
-import { createButton, createPersonRow, onlyChanges } from "./elements.ts";
+import { createAvatar, createButton, createPersonRow, onlyChanges } from "./elements.ts";
 
 const ICONS = { agreed: "check", risk: "triangle-alert", follow_up: "arrow-right", parked: "clock" } as const;
 /** How many of the people who do not follow are named. */
@@ -45,7 +45,7 @@ export class Agenda {
       agenda.length === 0 ? "no open comments" : left === 0 ? "every comment has an outcome" : `${left} of ${agenda.length} left`;
     this.#heading.textContent = `Agenda · ${describePoint(agenda, active) ?? state}`;
     const hadFocus = this.#list.contains(document.activeElement);
-    this.#list.replaceChildren(...agenda.map((point, index) => this.#createRow(point, index, index === at)));
+    this.#list.replaceChildren(...agenda.map((point, index) => this.#createRow(point, index === at)));
     const current = this.#list.children[at]?.querySelector("button");
     if (hadFocus) focusInPlace(current);
     if (current) revealInList(current, current.offsetHeight);
@@ -59,14 +59,16 @@ export class Agenda {
     this.#place.replaceChildren();
   }
 
-  #createRow({ id, words, about, blocking, outcome }: AgendaPoint, index: number, isCurrent: boolean): HTMLElement {
+  #createRow({ id, words, by, about, blocking, outcome }: AgendaPoint, isCurrent: boolean): HTMLElement {
     const button = createButton("", "", () => {
       this.#place.closest<HTMLElement>(":popover-open")?.hidePopover();
       this.#onChoose(id);
     });
     const [mark, text, row] = [createEl("span", "pin"), createEl("span"), createEl("li")];
     mark.ariaHidden = "true";
-    mark.append(outcome ? createIcon(ICONS[outcome as MeetingOutcome]) : String(index + 1));
+    mark.append(
+      outcome ? createIcon(ICONS[outcome as MeetingOutcome]) : createAvatar({ account: by?.id ?? null, name: by?.name ?? "" }, "small"),
+    );
     if (outcome) mark.dataset.outcome = outcome;
     text.append(createEl("span", "agenda-words", words), createEl("small", "", blocking ? `Blocking · ${about}` : about));
     if (isCurrent) button.ariaCurrent = "step";

@@ -10,8 +10,8 @@ export function createButton(className: string, label: string, action: () => voi
   return button;
 }
 
-export function createAvatar({ account, name }: Attendee, size = ""): HTMLElement {
-  const avatar = createEl("span", `avatar ${size} hue-${hueOf(account)}`);
+export function createAvatar({ account, name }: { account: string | null; name: string }, size = ""): HTMLElement {
+  const avatar = createEl("span", `avatar ${size} ${account === null ? "former" : `hue-${hueOf(account)}`}`);
   avatar.dataset["symbol"] = initials(name);
   avatar.ariaHidden = "true";
   return avatar;

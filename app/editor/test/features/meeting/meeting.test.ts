@@ -68,7 +68,7 @@ test("a view keeps its share of the window's height, and never names a draft", (
 
 test("the agenda advances to what has no outcome, and comes to an end", () => {
   const agenda = (...outcomes: AgendaPoint["outcome"][]): AgendaPoint[] =>
-    outcomes.map((outcome, index) => ({ id: String(index), words: "", about: "", blocking: false, outcome }));
+    outcomes.map((outcome, index) => ({ id: String(index), words: "", by: null, about: "", blocking: false, outcome }));
   assert.equal(nextPoint(agenda("agreed", "parked", null), null)?.id, "1");
   assert.equal(nextPoint(agenda(null, null, "follow_up"), "1")?.id, "0");
   assert.equal(nextPoint(agenda("parked", "agreed", null), "2"), undefined);

@@ -49,7 +49,8 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
         <li class="comment" class:mine=mine class:provisional=is_provisional id=format!("comment-{id}") tabindex="-1">
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
-                <strong class:you=says_you>{if says_you { "You".to_owned() } else { by.name }}</strong>
+                <strong>{if says_you { "You".to_owned() } else { by.name }}</strong>
+                {(starts && thread.read_untracked().is_note()).then(|| view! { " " <span class="asks">{if says_you { "ask" } else { "asks" }}</span> })}
                 {via_token(by.via)}
                 {starts.then_some(move || view! { <KindTag kind=thread.with(|thread| thread.kind)/> })}
                 {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}

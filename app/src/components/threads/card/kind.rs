@@ -16,6 +16,7 @@ pub fn kind_name(kind: Kind) -> &'static str {
         Kind::Question | Kind::Praise => "Comment",
         Kind::Suggestion => "Suggestion",
         Kind::Nit => "Nit",
+        Kind::Note => "Note",
     }
 }
 

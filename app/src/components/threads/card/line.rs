@@ -6,7 +6,7 @@ use model::suggestion::{AnchoredEdit, SuggestionState};
 use model::thread::{Comment, Kind, PointState, Thread};
 
 use super::kind::kind_name;
-use crate::components::threads::margin::MarginState;
+use crate::components::threads::margin::{MarginState, point_mark};
 use crate::editor;
 
 /// More than fits in a line, which the style sheet cuts.
@@ -36,18 +36,20 @@ pub fn KindTag(kind: Kind) -> impl IntoView {
     matches!(kind, Kind::Blocking | Kind::Nit).then(|| view! { <span class=class>{kind_name(kind)}</span> })
 }
 
-/// Stands in for the card of a point that the user has dealt with, and opens it.
+/// Stands in for the card of an earlier note, or of a point that the user has dealt with, and opens it.
 #[component]
 pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let id = thread.with_untracked(|thread| thread.id);
     let outcome = move || {
         thread.with(|thread| match (state.get(), thread.suggestion.as_ref().map(|suggestion| suggestion.state)) {
+            _ if thread.is_note() => format!("Revision {}", thread.revision.unwrap_or_default()),
             (PointState::Drafted(outcome), _) => {
                 let other = thread.drafted_answer().filter(|answer| !answer.mine).map(|answer| format!("{} · ", answer.by.name));
                 format!("{}{} · not sent", other.unwrap_or_default(), outcome.label())
             }
             (PointState::Waiting, _) => format!("Waiting for {}", thread.started_by().map_or("", |by| by.name.as_str())),
+            _ if thread.disagreement().is_some() => "Disagreed".into(),
             (_, Some(SuggestionState::Accepted)) => "Accepted".into(),
             (_, Some(SuggestionState::Rejected)) => "Rejected".into(),
             (_, Some(SuggestionState::Withdrawn)) => "Withdrawn".into(),
@@ -61,6 +63,7 @@ pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl I
     };
     view! {
         <button type="button" class="point-line" on:click=open>
+            {move || point_mark(&thread.read(), state.get())}
             <span class="cut">{move || thread.with(first_words)}</span> " " <span>{outcome}</span>
         </button>
     }

@@ -9,6 +9,7 @@ use model::thread::Thread;
 
 use super::actions::key_if_active;
 use crate::components::forms::field::has_words;
+use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{CommentField, FieldDraft, Toasts, comment_words, lacks_picture};
@@ -59,8 +60,20 @@ pub(super) fn ReplyBox(
     .into_any()
 }
 
+/// A note asks for replies, so its box shows without opening the card.
+pub(super) fn note_reply(thread: Memo<Thread>) -> AnyView {
+    view! { <ReplyBox thread has_reply=use_stored_reply(thread)/> }.into_any()
+}
+
+/// Returns a signal that is set once a stored draft of a reply is found.
+pub(super) fn use_stored_reply(thread: Memo<Thread>) -> RwSignal<bool> {
+    let has_reply = RwSignal::new(false);
+    on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
+    has_reply
+}
+
 /// Returns the draft key for a reply.
-pub(super) fn draft_key(thread: Memo<Thread>) -> String {
+fn draft_key(thread: Memo<Thread>) -> String {
     thread.with_untracked(|thread| format!("reply {}", thread.id))
 }
 

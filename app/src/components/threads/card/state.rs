@@ -62,7 +62,7 @@ pub struct CardSource<'a> {
     active: Option<ThreadId>,
     outbox: Vec<Outgoing>,
     is_live: bool,
-    folds: bool,
+    is_own_list: bool,
     has_selection: bool,
 }
 
@@ -86,7 +86,7 @@ impl<'a> CardSource<'a> {
             outbox: margin.outbox.get(),
             is_live: margin.shown.get().to == ComparisonSide::Live,
             has_selection: margin.selection.with(Option::is_some),
-            folds: !margin.is_beside() && margin.filter.get() == ThreadFilter::Yours,
+            is_own_list: !margin.is_beside() && margin.filter.get() == ThreadFilter::Yours,
         }
     }
 
@@ -115,12 +115,18 @@ impl<'a> CardSource<'a> {
             user: self.user,
             failed_acts: acts.clone().filter(|act| act.failure.is_some()).count(),
             is_active,
-            is_folded: self.folds
-                && !is_active
-                && (matches!(point, PointState::Settled | PointState::Drafted(_))
-                    || (point == PointState::Waiting && thread.waits_for_reply())),
+            is_folded: !is_active && self.folds(thread, point),
             is_unconfirmed: acts.any(|act| act.failure.is_none()) || thread.comments.iter().any(|comment| comment.is_provisional),
         }
+    }
+
+    /// An earlier note is one line everywhere. A point is one in the user's own list, once they have dealt with it.
+    fn folds(&self, thread: &Thread, point: PointState) -> bool {
+        if thread.is_note() {
+            return !thread.is_current_note(self.round);
+        }
+        self.is_own_list
+            && (matches!(point, PointState::Settled | PointState::Drafted(_)) || (point == PointState::Waiting && thread.waits_for_reply()))
     }
 
     /// Goes by the live text until the place in the shown text is known.
@@ -148,6 +154,8 @@ impl<'a> CardSource<'a> {
         let done = thread.comments.iter().rfind(|comment| !comment.draft && comment.outcome.is_some());
         let done = done.filter(|answer| shows_nothing && answer.outcome == Some(Outcome::Done));
         Some(match thread {
+            // Nobody has resolved a note, and the chip of a disagreement says how its comment ended.
+            _ if thread.is_note() || thread.disagreement().is_some() => return None,
             Thread { resolved: Some(resolved), .. } if is_unchanged => {
                 ("point-flag", format!("Resolved by {}, text unchanged", resolved.by.name))
             }

@@ -26,15 +26,17 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     let sentence = Memo::new(move |_| card.read().diff.clone());
     let show = move |_| margin.show_passage(thread.with_untracked(|thread| thread.id));
     view! {
-        <div class="comment-head">
-            {by} <span class="muted">{note}</span>
-            <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Not sent"</span></Show>
+        <div class="suggestion-part">
+            <div class="comment-head">
+                {by} <span class="muted">{note}</span>
+                <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Not sent"</span></Show>
+            </div>
+            <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
+                {move || thread.read().part.as_deref().map(|part| view! { <span class="suggested-edit part-name">{spell_out(part)}</span> })}
+                {edits}
+            </button>
+            {move || sentence.get().map(|html| view! { <div class="excerpt point-diff" role="group" aria-label="The text now" inner_html=html></div> })}
         </div>
-        <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
-            {move || thread.read().part.as_deref().map(|part| view! { <span class="suggested-edit part-name">{spell_out(part)}</span> })}
-            {edits}
-        </button>
-        {move || sentence.get().map(|html| view! { <div class="excerpt point-diff" role="group" aria-label="The text now" inner_html=html></div> })}
         <SuggestionActions thread suggestion fits=Signal::derive(fits)/>
     }
     .into_any()

@@ -10,8 +10,7 @@ use super::actions::{key_if_active, takes_answer};
 use super::assign::AssignForm;
 use super::dismiss::DismissForm;
 use super::kind::KindPicker;
-use super::reply::{ReplyBox, draft_key};
-use crate::components::forms::field_draft::on_stored_draft;
+use super::reply::{ReplyBox, use_stored_reply};
 use crate::components::threads::margin::MarginState;
 use crate::components::{Call, CallError, CallForm, Icon, Toasts};
 
@@ -20,8 +19,7 @@ use crate::components::{Call, CallError, CallForm, Icon, Toasts};
 #[component]
 pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active: Memo<bool>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (has_reply, is_asked) = (RwSignal::new(false), RwSignal::new(false));
-    on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
+    let (has_reply, is_asked) = (use_stored_reply(thread), RwSignal::new(false));
     Effect::new(move || {
         if is_active.get() && state.get() == PointState::ToCheck && thread.read().waits_for_reply() {
             has_reply.set(true);
@@ -40,11 +38,12 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
     let is_locked = move || thread.with(|thread| thread.is_locked);
     let may_change_kind = move || is_plain() && !is_locked() && (thread.with(Thread::is_started_by_caller) || margin.user.is_admin.get());
-    // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
+    // Suggestions are accepted or rejected instead, and a card that offers Satisfied or Done needs no third way to end.
     let may_resolve = move || {
         thread.with(|thread| !thread.draft && !thread.is_open_suggestion())
             && thread.with(|thread| thread.resolved.is_none() || thread.disagreement().is_none())
             && state.get() != PointState::ToCheck
+            && !(has_buttons.get() && is_plain())
             && !(is_locked() && is_open())
     };
     view! {

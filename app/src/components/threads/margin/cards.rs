@@ -19,11 +19,12 @@ type Cards = StoredValue<BTreeMap<ThreadId, Resting<CardState>>>;
 #[component]
 pub(super) fn ThreadCards(group: Group) -> impl IntoView {
     let (margin, limit, cards) = (expect_context::<MarginState>(), use_card_limit(), Cards::default());
+    let listed = if group == Group::Note { margin.notes } else { margin.listed };
     let ids = Memo::new(move |_| {
         // Before the limit, which is derived from the list, or Leptos would miss a new thread.
-        margin.listed.track();
+        listed.track();
         let limit = limit.get();
-        margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
+        listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
     });
     let card = move |id: ThreadId| {
         let first = |all: &Vec<Thread>| Some(CardSource::read(&margin).state_of(all.iter().find(|thread| thread.id == id)?, None));

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use model::rail::{ListedThread, ThreadFilter, describe_due};
-use model::thread::{Outcome, PointState};
+use model::thread::{Outcome, PointState, Thread};
 
 use super::change_rows::ChangeRow;
 use super::state::MarginState;
@@ -57,7 +57,9 @@ pub(super) fn RailHead(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
 fn FilterMenu(counter: Memo<Option<String>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let heading = move || {
-        counter.get().unwrap_or_else(|| margin.listed.with(|listed| margin.filter.get().heading(listed, margin.user.is_reviewer.get())))
+        let has_only_notes = margin.threads.with(|all| !all.is_empty() && all.iter().all(Thread::is_note));
+        let filter = if has_only_notes { ThreadFilter::All } else { margin.filter.get() };
+        counter.get().unwrap_or_else(|| margin.listed.with(|listed| filter.heading(listed, margin.user.is_reviewer.get())))
     };
     let choice = move |(filter, name): (ThreadFilter, &'static str)| {
         let count = move || margin.threads.with(|all| all.iter().filter(|thread| filter.matches(thread, margin.round.get())).count());

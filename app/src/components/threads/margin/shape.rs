@@ -20,6 +20,12 @@ pub struct RailShape {
     pub(super) sheet_expanded: RwSignal<bool>,
 }
 
+impl RailShape {
+    pub(super) fn is_list(self) -> bool {
+        self.as_list.get() || self.is_drawer.get()
+    }
+}
+
 fn is_narrower_than(width: f64) -> bool {
     window().inner_width().ok().and_then(|own| own.as_f64()).is_some_and(|own| own < width)
 }

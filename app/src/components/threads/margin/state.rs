@@ -4,7 +4,7 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::ids::{ProposalId, ThreadId};
 use model::outgoing::Outgoing;
-use model::rail::{Group, ListedThread, ThreadFilter, list, locate};
+use model::rail::{Group, ListedThread, RailView, ThreadFilter, describe_due, list, list_notes, locate};
 use model::revision::ComparisonSide;
 use model::selection::{Selection, ShownTexts};
 use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace};
@@ -71,6 +71,8 @@ pub struct Permissions {
     pub is_reviewer: Signal<bool>,
     /// Whether the user's verdict is awaited.
     pub is_awaited: Signal<bool>,
+    /// Whether the proposal has more than one author.
+    pub has_co_authors: Signal<bool>,
     /// Whether the design has ended, so that nobody is asked for their follow-up.
     pub has_ended: Signal<bool>,
 }
@@ -137,6 +139,8 @@ pub struct MarginState {
     pub(in crate::components) history_marks: RwSignal<Vec<(ThreadId, Anchor)>>,
 
     pub(in crate::components::threads) listed: Memo<Vec<ListedThread>>,
+    /// The notes to reviewers, which stand above the listed comments and count as none of them.
+    pub(in crate::components::threads) notes: Memo<Vec<ListedThread>>,
     /// What the user did that the server has not confirmed. `threads` includes it unless it has failed.
     pub(in crate::components::threads) outbox: RwSignal<Vec<Outgoing>>,
     pub(in crate::components::threads) my_name: StoredValue<String>,
@@ -163,9 +167,11 @@ impl MarginState {
         conflicts: Signal<u32>,
     ) -> Self {
         let (places, filter, writing_in) = (RwSignal::new((None, Vec::new())), RwSignal::default(), RwSignal::default());
-        let listed = Memo::new(move |_| {
-            threads.with(|all| places.with(|(_, places)| list(all, places, filter.get(), round.get(), writing_in.get())))
-        });
+        let (shape, active) = (RailShape::default(), RwSignal::default());
+        let view = move |kept| RailView { filter: filter.get(), round: round.get(), kept };
+        let listed =
+            Memo::new(move |_| threads.with(|all| places.with(|(_, places)| list(all, places, view(writing_in.get()), shape.is_list()))));
+        let notes = Memo::new(move |_| threads.with(|all| list_notes(all, view(active.get()))));
         let (draft, body, replacement) = Default::default();
         Self {
             proposal,
@@ -176,9 +182,9 @@ impl MarginState {
             conflict_marks: RwSignal::default(),
             threads,
             filter,
-            active: RwSignal::default(),
+            active,
             composer: ComposerState { draft, body, kind: RwSignal::new(Kind::Question), replacement },
-            shape: RailShape::default(),
+            shape,
             shown: RwSignal::new(ThreadedText::LIVE),
             changes: Changes::default(),
             position: ReadingPosition::new(proposal),
@@ -193,6 +199,7 @@ impl MarginState {
             offers: Offers::default(),
             history_marks: RwSignal::default(),
             listed,
+            notes,
             outbox: RwSignal::default(),
             my_name: StoredValue::default(),
             dealt_with: StoredValue::default(),
@@ -213,7 +220,17 @@ impl MarginState {
 
     /// Returns whether each card stands next to its passage.
     pub fn is_beside(&self) -> bool {
-        !self.shape.as_list.get() && !self.shape.is_drawer.get()
+        !self.shape.is_list()
+    }
+
+    /// Returns "2 to check" or "3 to answer", if any comment waits for the user.
+    pub fn due(&self) -> Option<String> {
+        self.listed.with(|listed| listed.iter().any(|one| one.state.is_pending()).then(|| describe_due(listed, 0)))
+    }
+
+    /// Returns the newest note that is shown.
+    pub fn newest_note(&self) -> Option<ThreadId> {
+        self.notes.with_untracked(|notes| notes.first().map(|note| note.id))
     }
 
     /// Returns a thread's place in the list, from 1.
@@ -271,8 +288,9 @@ impl MarginState {
         self.active.set(Some(thread));
         self.shape.drawer_open.set(true);
         let round = self.round.get_untracked();
-        let shows =
-            |filter: &ThreadFilter| self.threads.with_untracked(|all| all.iter().all(|one| one.id != thread || filter.matches(one, round)));
+        let shows = |filter: &ThreadFilter| {
+            self.threads.with_untracked(|all| all.iter().all(|one| one.id != thread || one.is_note() || filter.matches(one, round)))
+        };
         if !self.filter.with_untracked(shows) {
             self.filter.set(Some(ThreadFilter::Open).filter(shows).unwrap_or(ThreadFilter::All));
         }
@@ -280,7 +298,7 @@ impl MarginState {
 
     /// Moves to the next or previous thread.
     pub fn step(&self, forward: bool) {
-        let listed = self.listed.get_untracked();
+        let listed = [self.notes.get_untracked(), self.listed.get_untracked()].concat();
         let current = self.active.get_untracked().and_then(|active| listed.iter().position(|one| one.id == active));
         let next = match (current, forward) {
             (None, true) => listed.first(),

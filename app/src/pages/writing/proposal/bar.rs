@@ -129,7 +129,8 @@ fn ThreadsButton() -> impl IntoView {
         >
             <Icon name="message-square"/>
             <span class="aside">"Comments "</span>
-            {move || Some(open()).filter(|open| *open > 0)}
+            {move || Some(open()).filter(|open| *open > 0).map(|open| view! { <span class="open-count">{open}</span> })}
+            {move || margin.due().map(|due| view! { <span class="due-count">{due}</span> })}
             {decided}
         </button>
     }

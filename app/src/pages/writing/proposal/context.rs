@@ -280,6 +280,7 @@ fn new_margin(
         })),
         held_button: RwSignal::default(),
         is_awaited: flag(Box::new(move |page| page.awaited.iter().any(|person| person.id == Some(me)))),
+        has_co_authors: flag(Box::new(|page| page.byline.has_several_authors)),
         has_ended: flag(Box::new(|page| page.retired.is_some())),
         is_reviewer: flag(Box::new(move |page| page.state.joins_review(page.is_author(me)))),
     };

@@ -42,7 +42,7 @@ fn BylineView() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
     let byline = Memo::new(move |_| page.with(|page| page.byline.clone()));
     move || {
-        let Byline { facts, waiting } = byline.get();
+        let Byline { facts, waiting, .. } = byline.get();
         let (facts, is_said) = (spell_out(&facts.join(" · ")), !facts.is_empty());
         let waiting = waiting.map(|waiting| view! { {is_said.then_some(" · ")} <strong>{spell_out(&waiting)}</strong> });
         (is_said || waiting.is_some()).then(|| view! { <p class="byline small muted">{facts} {waiting}</p> })

@@ -1,4 +1,4 @@
-//! The request that a revision was sent with, above the text.
+//! The request that a revision was sent with, above the text. It repeats the note only where the rail, which has its thread, is a drawer.
 
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
@@ -40,6 +40,10 @@ pub(super) fn RequestCard(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoV
     });
     let card = move |(RequestNote { by, html, sections, minutes, .. }, is_awaited, due): (RequestNote, bool, Option<String>)| {
         let asks = format!("{} {}", by.name, if is_awaited { "asks you" } else { "asks" });
+        let is_only_note = !html.is_empty() && sections.is_empty() && due.is_none();
+        let open_note = move |_| ctx.margin.newest_note().into_iter().for_each(|note| ctx.margin.show_card(note));
+        let reply = (!html.is_empty())
+            .then(|| view! { <button type="button" class="button compact drawer-only" on:click=open_note>"Replies"</button> });
         let via = via_token(by.via.clone());
         let link = |(index, (heading, anchor)): (usize, (String, String))| {
             view! { {(index > 0).then_some(", ")} <a href=format!("#{anchor}")>{heading}</a> }
@@ -49,12 +53,13 @@ pub(super) fn RequestCard(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoV
             view! { <p class="small muted">"For you: " {links} {move || format!(" · {} min", minutes_on_screen.get().unwrap_or(minutes).max(1))}</p> }
         });
         view! {
-            <section class="request-note" aria-label="Request">
+            <section class="request-note" class:only-note=is_only_note aria-label="Request">
                 <Avatar person=by/>
                 <div>
                     <p class="small"><strong>{asks}</strong> " " {via} <span class="muted">{due}</span></p>
                     <div class="request-text translate" inner_html=html></div>
                     {sections}
+                    {reply}
                 </div>
             </section>
         }

@@ -38,7 +38,7 @@ impl From<Vec<LocatedThread>> for ThreadList {
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ThreadItem {
     pub id: Uuid,
-    #[schema(value_type = enums::ThreadKinds, inline)]
+    #[schema(value_type = enums::ShownThreadKinds, inline)]
     pub kind: String,
     /// `open`, `answered` (it waits for the person who started it) or `resolved`.
     pub state: String,
@@ -65,6 +65,17 @@ pub struct ThreadItem {
     pub suggestion: Option<SuggestionItem>,
     /// Oldest first.
     pub comments: Vec<CommentItem>,
+}
+
+impl ThreadItem {
+    pub fn is_note(&self) -> bool {
+        self.kind == model::thread::Kind::Note.as_str()
+    }
+
+    /// Returns whether it is a note to reviewers that somebody has replied to.
+    pub fn is_note_with_replies(&self) -> bool {
+        self.is_note() && self.comments.len() > 1
+    }
 }
 
 impl From<LocatedThread> for ThreadItem {

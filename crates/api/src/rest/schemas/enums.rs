@@ -44,5 +44,9 @@ choices!(IncompleteReasons, IncompleteReason, "`indexing` passes by itself. Afte
 choices!(ProposalStates, ProposalState, "The proposal's state.");
 choices!(ReplyOutcomes = [Outcome::Done, Outcome::WontDo, Outcome::Disagree].map(Outcome::as_str), "An answer to a point.");
 choices!(Resolutions = ["mine", "theirs", "new"], "Whose text stays.");
+choices!(
+    ShownThreadKinds = Kind::ALL.into_iter().chain([Kind::Note]).map(Kind::as_str),
+    "An open `blocking` thread prevents the merge. A `note` was sent with a revision, needs no answer, and is always `resolved`."
+);
 choices!(ThreadKinds, Kind, "An open `blocking` thread prevents the merge.");
 choices!(Verdicts, Verdict, "After a `comment`, the request for review stays open.");

@@ -40,4 +40,4 @@ left join accounts as deciders on deciders.id = case
     when threads.kind <> 'blocking' and threads.resolved_by <> threads.created_by then threads.resolved_by
     else coalesce(threads.answered_by, threads.resolved_by)
 end
-where threads.id = any($1) and threads.kind <> 'praise' and threads.created_at <= coalesce(decisions.merged_at, 'infinity')
+where threads.id = any($1) and threads.kind not in ('praise', 'note') and threads.created_at <= coalesce(decisions.merged_at, 'infinity')

@@ -37,7 +37,6 @@ pub(super) struct ThreadColumns {
     pub(super) assignee: Option<Uuid>,
     pub(super) assignee_name: Option<String>,
     pub(super) due: Option<Date>,
-    pub(super) number: Option<i32>,
     pub(super) dismissed_at: Option<OffsetDateTime>,
     pub(super) dismiss_reason: Option<String>,
     pub(super) admin: Option<Uuid>,
@@ -72,7 +71,6 @@ impl ThreadColumns {
             answered: self.answered_at.map(|_| person(self.answerer, self.answerer_name)),
             assignee: self.assignee.map(|id| person(Some(id), self.assignee_name)),
             due: self.due,
-            number: self.number,
         })
     }
 }
@@ -85,7 +83,7 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
         select threads.id, threads.proposal, threads.origin, threads.kind, threads.anchor_start, threads.anchor_end, threads.quote,
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
-            threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
+            threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
             assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
             threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads
@@ -116,7 +114,7 @@ pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx:
         select threads.id, threads.proposal, threads.origin, threads.kind, threads.anchor_start, threads.anchor_end, threads.quote,
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
-            threads.number, threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
+            threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
             assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _",
             threads.dismissed_at, threads.dismiss_reason, admins.id as "admin?", admins.name as "admin_name?"
         from threads

@@ -26,6 +26,8 @@ cross join lateral (
         select id, author, via, outcome, body, created_at as at from comments
         -- a review's summary is quoted with its verdict
         where thread = threads.id and not exists (select from reviews where point = threads.id and reviews.id = comments.id)
+            -- and a note with its revision
+            and (threads.kind <> 'note' or comments.id <> threads.id)
         union all
         select thread, threads.created_by, threads.via, null, '', threads.created_at from suggestions where thread = threads.id and state = 'open'
     ) as everything

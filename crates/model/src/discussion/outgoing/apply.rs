@@ -67,7 +67,6 @@ impl Outgoing {
             suggestion: None,
             comments: vec![first],
             in_review: None,
-            number: None,
             part: None,
         }
     }

@@ -18,8 +18,10 @@ impl ThreadFilter {
     pub const CHOICES: [(Self, &'static str); 4] =
         [(Self::Open, "Open"), (Self::Yours, "Yours"), (Self::Resolved, "Resolved"), (Self::All, "All")];
 
+    /// A note is no comment, so it matches no filter.
     pub fn matches(self, thread: &Thread, round: Round) -> bool {
         match self {
+            _ if thread.is_note() => false,
             Self::Open => thread.point_state(round) != PointState::Settled,
             Self::Yours => thread.is_point_for(round),
             Self::Resolved => thread.resolved.is_some(),

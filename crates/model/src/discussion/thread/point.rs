@@ -1,9 +1,9 @@
-//! Points: the threads that go from a reviewer to the authors and back. Every thread but praise is one.
+//! Points: the threads that go from a reviewer to the authors and back. Every thread but praise and notes is one.
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-use super::{Comment, Thread};
+use super::{Comment, Kind, Thread};
 use crate::ids::AccountId;
 use crate::suggestion::SuggestionState;
 
@@ -126,6 +126,15 @@ impl PointState {
 impl Thread {
     pub fn is_point(&self) -> bool {
         self.kind.is_point()
+    }
+
+    pub fn is_note(&self) -> bool {
+        self.kind == Kind::Note
+    }
+
+    /// Returns whether it is a note to the revision that is in review.
+    pub fn is_current_note(&self, round: Round) -> bool {
+        self.is_note() && self.comments.first().zip(round.sent).is_some_and(|(note, sent)| note.at >= sent)
     }
 
     /// Returns the caller's unsent answer, or else the newest that another author shares.

@@ -1,15 +1,17 @@
 //! The second line of a thing that is left: why it is needed, short enough for one line of the checks.
 
 use super::architecture::without_rule_ids;
-use super::needs::Approver;
+use super::needs::{Approver, counted};
 use super::owners::pending_owners;
 use super::{GateFacts, RequirementName};
+use crate::account::Person;
 use crate::approval::current_verdicts;
 use crate::ids::AccountId;
 use crate::owner::Owner;
 use crate::sentence::{join_with_others, list_names};
 
-pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) -> String {
+/// `blocking` are the blocking comments that have a row of their own, counted by starter.
+pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId, blocking: &[(Person, usize)]) -> String {
     let newest = facts.newest_revision().unwrap_or_default();
     match name {
         RequirementName::InReview => "Nobody can approve a draft.".into(),
@@ -22,10 +24,8 @@ pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) ->
         RequirementName::ConflictsResolved => format!("A conflict was resolved after revision {newest}."),
         RequirementName::TextAsRevised => format!("The text or title has changed since revision {newest}."),
         RequirementName::Approved | RequirementName::OwnersApproved | RequirementName::NoChangesRequested => who_approves(facts),
-        RequirementName::NoBlockingThread if facts.blocking.iter().all(|(by, _)| by.id == Some(me)) => {
-            "Resolve what has been answered.".into()
-        }
-        RequirementName::NoBlockingThread => format!("Started by {}.", list_names(facts.blocking.iter().map(|(by, _)| by))),
+        RequirementName::NoBlockingThread if blocking.iter().all(|(by, _)| by.id == Some(me)) => "Resolve what has been answered.".into(),
+        RequirementName::NoBlockingThread => format!("Started by {}.", list_names(blocking.iter().map(|(by, _)| by))),
         RequirementName::NoArchitectureError => {
             format!("{}.", first_and_others(facts.architecture_errors.iter().flatten().map(|error| without_rule_ids(error))))
         }
@@ -38,12 +38,15 @@ pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) ->
     }
 }
 
-/// Says why this person or group has to approve.
-pub(super) fn detail_of_approver(one: &Approver<'_>, facts: &GateFacts, me: AccountId) -> String {
+/// Says why this person or group has to approve. `blocking` counts the blocking comments that go with their request for changes.
+pub(super) fn detail_of_approver(one: &Approver<'_>, facts: &GateFacts, me: AccountId, blocking: usize) -> String {
     let subject = if one.account == Some(me) { "You" } else { "They" };
     if one.requirement == RequirementName::NoChangesRequested {
         let revision = current_verdicts(&facts.verdicts).find(|given| given.by.id == one.account).map_or(0, |given| given.revision);
-        return format!("{subject} requested changes on revision {revision}.");
+        return match blocking {
+            0 => format!("{subject} requested changes on revision {revision}."),
+            count => format!("{subject} requested changes, with {}.", counted(count, "blocking comment")),
+        };
     }
     let mut owners = pending_owners(facts, &facts.coverage_by_section());
     owners.retain(|owner| owner.name == one.name);

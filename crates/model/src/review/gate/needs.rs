@@ -7,6 +7,7 @@ use super::comment_time::describe_wait;
 use super::need_details::{detail, detail_of_approver};
 use super::owners::pending_owners;
 use super::{Gate, GateFacts, RequirementName};
+use crate::account::Person;
 use crate::approval::current_verdicts;
 use crate::ids::AccountId;
 use crate::proposal::ProposalState;
@@ -46,6 +47,13 @@ pub(super) struct Approver<'a> {
     pub name: &'a str,
 }
 
+impl Approver<'_> {
+    /// Returns whether this is the person, and is named for a request for changes.
+    fn is_objector(&self, person: &Person) -> bool {
+        self.requirement == RequirementName::NoChangesRequested && self.account.is_some() && self.account == person.id
+    }
+}
+
 impl Gate {
     /// Returns one line for each thing that is missing. `is_author` says whether `me` has opened the proposal or written in it.
     pub fn needs(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<(RequirementName, String)> {
@@ -54,26 +62,34 @@ impl Gate {
 
     /// Returns the same things as [`Self::needs`], each with its detail.
     pub fn things_left(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<Need> {
-        let need = |requirement, words| Need { requirement, words, detail: detail(requirement, facts, me) };
+        let named = self.named_approvers(facts);
+        // The blocking comments of somebody who has requested changes are part of that person's row.
+        let blocking = if self.lacks(RequirementName::NoBlockingThread) { facts.blocking.as_slice() } else { &[] };
+        let (joined, apart): (Vec<_>, Vec<_>) = blocking.iter().cloned().partition(|(by, _)| named.iter().any(|one| one.is_objector(by)));
+        let need = |requirement, words| Need { requirement, words, detail: detail(requirement, facts, me, &apart) };
         match facts.state {
             ProposalState::Draft => return vec![need(RequirementName::InReview, "Send it for review".into())],
             ProposalState::Merged | ProposalState::Closed => return Vec::new(),
             ProposalState::InReview => {}
         }
-        let named = self.named_approvers(facts);
-        let approval = |one: &Approver<'_>| Need {
-            requirement: one.requirement,
-            words: describe_approver(one, &named, me),
-            detail: detail_of_approver(one, facts, me),
+        let approval = |one: &Approver<'_>| {
+            let comments = joined.iter().find(|(by, _)| one.is_objector(by)).map_or(0, |(_, count)| *count);
+            Need {
+                requirement: one.requirement,
+                words: describe_approver(one, &named, me),
+                detail: detail_of_approver(one, facts, me, comments),
+            }
         };
         let lines = |name: RequirementName| match name {
             RequirementName::NoChangesRequested | RequirementName::OwnersApproved => {
                 named.iter().filter(|one| one.requirement == name).map(approval).collect()
             }
             RequirementName::Approved => Vec::from_iter(other_approvals(facts, &named).map(|words| need(name, words))),
+            RequirementName::NoBlockingThread if apart.is_empty() => Vec::new(),
+            RequirementName::NoBlockingThread => vec![need(name, describe_blocking(&apart, me))],
             // Sending the edits is the revision that a resolved conflict needs.
             RequirementName::ConflictsResolved if facts.conflicts.open == 0 && self.lacks(RequirementName::TextAsRevised) => Vec::new(),
-            _ => vec![need(name, describe(name, facts, me, is_author))],
+            _ => vec![need(name, describe(name, facts, is_author))],
         };
         ORDER.into_iter().filter(|name| self.lacks(*name)).flat_map(lines).collect()
     }
@@ -124,8 +140,19 @@ fn other_approvals(facts: &GateFacts, named: &[Approver<'_>]) -> Option<String> 
     }
 }
 
-fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: bool) -> String {
-    let counted = |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
+pub(super) fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+fn describe_blocking(blocking: &[(Person, usize)], me: AccountId) -> String {
+    match blocking {
+        [(by, 1)] if by.id == Some(me) => "Your blocking comment".into(),
+        [(by, count)] if by.id == Some(me) => format!("Your {count} blocking comments"),
+        all => counted(all.iter().map(|(_, count)| count).sum(), "blocking comment"),
+    }
+}
+
+fn describe(name: RequirementName, facts: &GateFacts, is_author: bool) -> String {
     match name {
         RequirementName::AuthorsKnown => "An admin to name the authors".into(),
         RequirementName::BaseCurrent if facts.base < facts.version => "The newest accepted text".into(),
@@ -137,11 +164,6 @@ fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: 
         },
         RequirementName::TextAsRevised if is_author => "Send your edits".into(),
         RequirementName::TextAsRevised => "A revision with the latest edits".into(),
-        RequirementName::NoBlockingThread => match facts.blocking.as_slice() {
-            [(by, 1)] if by.id == Some(me) => "Your blocking comment".into(),
-            [(by, count)] if by.id == Some(me) => format!("Your {count} blocking comments"),
-            all => counted(all.iter().map(|(_, count)| count).sum(), "blocking comment"),
-        },
         RequirementName::NoArchitectureError => counted(facts.architecture_errors.as_ref().map_or(0, Vec::len), "architecture error"),
         RequirementName::PracticesMet => {
             counted(facts.practices.iter().flatten().filter(|question| question.blocker().is_some()).count(), "checklist answer")

@@ -21,6 +21,7 @@ pub struct Byline {
     pub facts: Vec<String>,
     /// "Waiting for Jonas".
     pub waiting: Option<String>,
+    pub has_several_authors: bool,
 }
 
 impl StepFacts {
@@ -30,7 +31,11 @@ impl StepFacts {
         let approved = self.judged_by(Verdict::Approve).map(|who| format!("Approved by {who}"));
         let invited = self.invited_reviewers();
         let waiting = first_names(self.awaited.iter().chain(&invited), self.more_awaited).map(|who| format!("Waiting for {who}"));
-        Byline { facts: [authors, requested, approved].into_iter().flatten().chain(self.say_uncounted()).collect(), waiting }
+        Byline {
+            facts: [authors, requested, approved].into_iter().flatten().chain(self.say_uncounted()).collect(),
+            waiting,
+            has_several_authors: self.authors.len() > 1,
+        }
     }
 
     pub(super) fn name_awaited(&self) -> Option<String> {

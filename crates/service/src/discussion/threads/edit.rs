@@ -53,6 +53,7 @@ impl Handle<EditComment> for Service {
         }
         notify_edit_mentions(&mut change, context.proposal, thread, comment, body).await?;
         db::comment_versions::update_body(&mut change.tx, comment, body, change.at).await?;
+        db::request_notes::follow_edit(&mut change.tx, comment, body).await?;
         change.commit().await
     }
 }

@@ -225,6 +225,5 @@ fn thread(
         suggestion,
         comments: comments.remove(&row.id).unwrap_or_default(),
         in_review: None,
-        number: row.number,
     }
 }

@@ -8,6 +8,7 @@ use model::ids::{ProposalId, TeamId};
 use model::role::Permission;
 use model::thread::{Kind, ThreadTarget};
 
+use super::notes::validate_kind;
 use super::post::{ReadyThread, post_threads};
 use super::repeats::Repeats;
 use crate::people::account_limits::Cost;
@@ -44,7 +45,7 @@ impl Service {
             return self.prepare_suggestion((team, proposal), &place, (&original, replacement), &point.body).await;
         }
         let place = if quote.is_empty() { ThreadTarget::Whole } else { self.find_quote(proposal, &quote, "quote").await? };
-        let (kind, body) = (point.kind.unwrap_or(Kind::Question), self.prepare_comment(team, &point.body).await?);
+        let (kind, body) = (validate_kind(point.kind.unwrap_or(Kind::Question))?, self.prepare_comment(team, &point.body).await?);
         Ok(ReadyThread { id: None, kind, located: self.locate(proposal, &place, &quote).await?, body: Some(body), edits: Vec::new() })
     }
 }

@@ -15,6 +15,7 @@ use model::thread::{Kind, Outcome};
 
 use super::blocking::require_unlocked;
 use super::disagree::{is_declined, require_no_disagreement};
+use super::notes::validate_kind;
 use super::questions::end_question;
 use super::replies::end_turn;
 use crate::change::Change;
@@ -24,6 +25,7 @@ use crate::{Error, Handle, Result, Service};
 impl Handle<SetThreadKind> for Service {
     async fn handle(&self, caller: &Caller, SetThreadKind { thread, kind }: SetThreadKind) -> Result<()> {
         if let Some((grant, _)) = self.authorize_draft(caller, thread).await? {
+            validate_kind(kind)?;
             let mut change = self.change_team(grant, TeamLock::Shared).await?;
             // A draft that was published just now is a thread by now.
             if db::drafts::update_kind(&mut change.tx, thread, caller.account, kind).await? {
@@ -36,7 +38,7 @@ impl Handle<SetThreadKind> for Service {
         if row.by.id != Some(caller.account) && !change.by.role.may(Permission::Administer) {
             return Err(Error::forbidden("Only the person who wrote this comment, or an admin, can change how it is marked."));
         }
-        db::threads::update_kind(&mut change.tx, thread, kind).await?;
+        db::threads::update_kind(&mut change.tx, thread, validate_kind(kind)?).await?;
         change.commit().await
     }
 }

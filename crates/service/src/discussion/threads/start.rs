@@ -16,6 +16,7 @@ use super::MAX_OPEN_THREADS;
 use super::chosen_ids::repeated_thread;
 use super::drafts::add_draft;
 use super::locate::LocatedPassage;
+use super::notes::validate_kind;
 use super::post::{ReadyThread, post_threads};
 use super::repeats::Repeats;
 use crate::change::Change;
@@ -32,6 +33,7 @@ impl Handle<StartThread> for Service {
         if let Some(id) = repeated_thread(&self.db, caller.account, proposal, id).await? {
             return Ok(id);
         }
+        validate_kind(new.kind)?;
         self.charge(caller, Cost::Comment)?;
         let body = self.prepare_comment(grant.team, &new.body).await?;
         let located = self.locate(proposal, &new.place, &new.quote).await?;

@@ -17,6 +17,7 @@ use model::token::Scope;
 use time::{Duration, OffsetDateTime};
 
 use super::MAX_OPEN_THREADS;
+use super::notes::refuse_note;
 use super::post::describe_threads;
 use super::repeats::is_own_token;
 use super::replies::turn_after;
@@ -70,7 +71,11 @@ impl Service {
                 && row.answered.is_none()
                 && row.assignee.is_none()
         };
-        if !is_alone || row.resolved.is_some() || is_taken_up(&mut change, context.proposal, thread, reply).await? {
+        if reply.is_none() {
+            refuse_note(&row)?;
+        }
+        let is_resolved = row.resolved.is_some() && row.kind != Kind::Note;
+        if !is_alone || is_resolved || is_taken_up(&mut change, context.proposal, thread, reply).await? {
             return Err(Error::conflict(
                 "discussed",
                 "Somebody has already acted on this comment, so you cannot take it back. Reply to correct it.",

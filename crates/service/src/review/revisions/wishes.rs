@@ -5,6 +5,7 @@ use model::inbox::MentionContext;
 use model::request::ReadingList;
 
 use crate::change::Change;
+use crate::discussion::threads::notes::post_note;
 use crate::{Error, Result};
 
 /// Twice the reviewers that one request can name, because groups and owners add more.
@@ -39,6 +40,7 @@ pub(super) async fn save(
         db::reading_lists::upsert(&mut change.tx, proposal, list).await?;
     }
     if !note.is_empty() && db::request_notes::update(&mut change.tx, proposal, revision, note, change.by.account).await? {
+        post_note(change, proposal, revision, note).await?;
         notified.extend(db::review_requests::list_awaited(&mut *change.tx, proposal).await?);
         change.notify_named(proposal, MentionContext::Reason, note, &notified).await?;
     }

@@ -210,24 +210,22 @@ async fn the_pictures_of_format_0085_keep_their_readers(db: PgPool) {
 }
 
 #[testkit::test(no_schema)]
-async fn format_0087_numbers_its_comments_in_order_and_an_older_process_continues_the_count(db: PgPool) {
-    db::MIGRATIONS.run_to(87, &db).await.unwrap();
+async fn the_notes_of_format_0102_become_threads_without_an_event(db: PgPool) {
+    db::MIGRATIONS.run_to(102, &db).await.unwrap();
     let world = World::new(db).await;
-    let designs = "
+    let sent = "
         insert into designs (id, team, number, title, created_at, changed_at)
-        select gen_random_uuid(), id, number, 'Plan', now(), now() from teams, generate_series(1, 2) as number where slug = 'payments';
-        insert into proposals (id, design, number, title, base, created_at) select id, id, 1, title, 0, now() from designs";
-    let comment = "
-        insert into threads (id, team, design, proposal, origin, kind, quote, quote_before, quote_after, created_at)
-        select gen_random_uuid(), team, id, id, id, 'nit', '', '', '', now() + make_interval(days => $1) from designs";
-    sqlx::raw_sql(designs).execute(&world.db).await.unwrap();
-    for day in [2, 1] {
-        sqlx::query(comment).bind(day).execute(&world.db).await.unwrap();
-    }
+        select gen_random_uuid(), id, 1, 'Plan', now(), now() from teams where slug = 'payments';
+        insert into proposals (id, design, number, title, base, state, created_at) select id, id, 1, title, 0, 'in_review', now() from designs;
+        insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_at, note, note_by, note_via)
+        select proposals.id, revision, title, '', '', '[]', '', 0, 0, now(), note, accounts.id, 'her agent'
+        from proposals, accounts, (values (1, 'A or B?'), (2, null)) as notes (revision, note) where name = 'Ada'";
+    sqlx::raw_sql(sent).execute(&world.db).await.unwrap();
 
     db::MIGRATIONS.run(&world.db).await.unwrap();
-    sqlx::query(comment).bind(3).execute(&world.db).await.unwrap();
-    let numbers: Vec<i32> =
-        sqlx::query_scalar("select number from threads order by design, created_at").fetch_all(&world.db).await.unwrap();
-    assert_eq!(numbers, [1, 2, 3, 1, 2, 3]);
+    let notes = "select concat_ws(' · ', kind, revision, name, comments.via, body) from threads
+        join comments on comments.id = threads.id join (select id, name from accounts) as people on people.id = author";
+    assert_eq!(sqlx::query_scalar::<_, String>(notes).fetch_all(&world.db).await.unwrap(), ["note · 1 · Ada · her agent · A or B?"]);
+    let events = sqlx::query_scalar::<_, i64>("select count(*) from events where type = 'proposal.discussed'");
+    assert_eq!(events.fetch_one(&world.db).await.unwrap(), 0);
 }

@@ -65,7 +65,7 @@ impl Scene {
         let merged = service.call(ada, MergeRevisionOnly { answers, ..MergeRevisionOnly::new(*proposal, revision) }).await.unwrap();
         let rest = service.call(ada, GetProposal { team: SLUG.into(), design: 1, number: merged.rest.unwrap() }).await.unwrap().id;
         let mut threads = service.call(ada, ListThreads { proposal: rest }).await.unwrap();
-        threads.sort_by_key(|thread| thread.number);
+        threads.sort_by_key(|thread| announced.iter().position(|id| *id == thread.id));
         assert_eq!(ids(&threads), announced);
         (rest, threads)
     }

@@ -50,7 +50,7 @@ pub(super) fn DraftActions(
         let is_shared = |answer: &Comment| {
             answer.id.0 == draft.0 && (answer.is_shared || (answer.is_provisional && is_answer && !margin.user.is_reviewer.get()))
         };
-        if thread.with(|thread| thread.drafted_answer().is_some_and(is_shared)) {
+        if margin.user.has_co_authors.get() && thread.with(|thread| thread.drafted_answer().is_some_and(is_shared)) {
             return "The other authors see your answer and can send it.".into();
         }
         let suffix = match (is_answer, margin.user.is_reviewer.get()) {

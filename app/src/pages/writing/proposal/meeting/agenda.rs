@@ -25,5 +25,12 @@ fn to_point(thread: &Thread) -> AgendaPoint {
             count => format!("{by} · {count} comments"),
         },
     };
-    AgendaPoint { id: thread.id, words: first_words(thread), about, blocking: thread.kind == Kind::Blocking, outcome }
+    AgendaPoint {
+        id: thread.id,
+        words: first_words(thread),
+        by: thread.started_by().cloned(),
+        about,
+        blocking: thread.kind == Kind::Blocking,
+        outcome,
+    }
 }

@@ -1,69 +1,13 @@
 //! Tests of where a point stands for the person who started it and for an author.
 
 use time::Duration;
-use uuid::Uuid;
 
 use super::*;
-use crate::account::Person;
-use crate::ids::{CommentId, ThreadId};
 use crate::suggestion::Suggestion;
-use crate::thread::{Anchor, Comment, Kind, Resolution};
-
-const ME: AccountId = AccountId(Uuid::from_u128(1));
-const START: OffsetDateTime = OffsetDateTime::UNIX_EPOCH;
-
-fn person(mine: bool) -> Person {
-    Person { id: Some(if mine { ME } else { AccountId(Uuid::from_u128(2)) }), name: String::new(), via: None }
-}
+use crate::thread::examples::{ME, START, comment, open, person, resolved};
 
 fn round(sent_after: i64) -> Round {
     Round { me: ME, sent: Some(START + Duration::hours(sent_after)), is_author: false }
-}
-
-fn comment(mine: bool) -> Comment {
-    let (id, html, body) = (CommentId(Uuid::nil()), String::new(), String::new());
-    Comment {
-        is_shared: false,
-        id,
-        draft: false,
-        by: person(mine),
-        html,
-        body,
-        at: START,
-        edited: None,
-        mine,
-        outcome: None,
-        reactions: vec![],
-        is_provisional: false,
-    }
-}
-
-/// An open thread, which the caller started or has to answer.
-fn open(mine: bool) -> Thread {
-    Thread {
-        in_review: None,
-        number: None,
-        part: None,
-        id: ThreadId(Uuid::nil()),
-        draft: false,
-        kind: Kind::Question,
-        anchor: Anchor::Whole,
-        quote: String::new(),
-        revision: None,
-        resolved: None,
-        dismissed: None,
-        is_locked: false,
-        answered: None,
-        assignee: None,
-        due: None,
-        yours: !mine,
-        suggestion: None,
-        comments: vec![comment(mine)],
-    }
-}
-
-fn resolved(thread: Thread, by_me: bool) -> Thread {
-    Thread { resolved: Some(Resolution { by: person(by_me), at: START }), yours: false, ..thread }
 }
 
 fn drafted(mut thread: Thread, outcome: Outcome) -> Thread {

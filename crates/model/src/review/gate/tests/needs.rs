@@ -26,9 +26,23 @@ fn a_first_review_needs_approvals() {
 fn after_a_request_for_changes_each_person_reads_their_own_part() {
     let verdicts = vec![submitted(1, Verdict::RequestChanges, 1)];
     let facts = GateFacts { verdicts, owners: security(), blocking: vec![(person(1), 1)], ..ready() };
-    assert_eq!(needs(&facts, 1), ["Your approval", "Your blocking comment", "Approval by @security"]);
+    assert_eq!(needs(&facts, 1), ["Your approval", "Approval by @security"]);
     let edited = GateFacts { text_as_revised: false, ..facts };
-    assert_eq!(needs(&edited, 0), ["Send your edits", "Approval by Bo", "1 blocking comment", "Approval by @security"]);
+    assert_eq!(needs(&edited, 0), ["Send your edits", "Approval by Bo", "Approval by @security"]);
+}
+
+#[test]
+fn blocking_comments_have_a_row_of_their_own_unless_their_starters_request_for_changes_has_one() {
+    let verdicts = vec![submitted(1, Verdict::RequestChanges, 2)];
+    let facts = GateFacts { verdicts, blocking: vec![(person(1), 2), (person(2), 1)], ..ready() };
+    let left = Gate::evaluate(&facts).things_left(&facts, person(0).id.unwrap(), true);
+    assert_eq!(
+        left.iter().map(|need| format!("{}: {}", need.words, need.detail)).collect::<Vec<_>>(),
+        ["Approval by Bo: They requested changes, with 2 blocking comments.", "1 blocking comment: Started by Cy."]
+    );
+    assert_eq!(needs(&facts, 2), ["Approval by Bo", "Your blocking comment"]);
+    let approved = GateFacts { blocking: facts.blocking, ..ready() };
+    assert_eq!(needs(&approved, 0), ["3 blocking comments"]);
 }
 
 #[test]
@@ -47,10 +61,10 @@ fn each_thing_says_in_one_line_why_it_is_needed() {
     let written_by_owner = GateFacts { authors: vec![person(3).id.unwrap()], ..first };
     assert_eq!(details(&written_by_owner, 1)[1], "They own “Storage”, but cannot approve this.");
     let verdicts = vec![submitted(1, Verdict::RequestChanges, 1)];
-    let second = GateFacts { verdicts, blocking: vec![(person(1), 1)], text_as_revised: false, ..ready() };
+    let second = GateFacts { verdicts, blocking: vec![(person(2), 1)], text_as_revised: false, ..ready() };
     assert_eq!(
         details(&second, 1),
-        ["The text or title has changed since revision 2.", "You requested changes on revision 1.", "Resolve what has been answered."]
+        ["The text or title has changed since revision 2.", "You requested changes on revision 1.", "Started by Cy."]
     );
-    assert_eq!(details(&second, 0)[1..], ["They requested changes on revision 1.", "Started by Bo."]);
+    assert_eq!(details(&second, 2)[1..], ["They requested changes on revision 1.", "Resolve what has been answered."]);
 }
