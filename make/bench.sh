@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs every benchmark (`make bench`): rooms, rendering and diffing (criterion), lists of 10,000 designs, the feed, webhooks, server memory, requests under load, imports and backups.
+# Runs every benchmark (`make bench`): rooms, rendering and diffing (criterion), lists of 10,000 designs, the feed, webhooks, server memory, requests under load, imports, exports and backups.
 source "$(dirname "$0")/lib.sh"
 
 bash make/needs.sh site tests daemons
@@ -15,4 +15,5 @@ node end2end/bench/fairness.mjs
 bash make/bench/import.sh 1000 rest
 bash make/bench/import.sh 1000
 bash make/bench/import.sh 10000
+bash make/bench/export.sh 1000
 bash make/bench/backup.sh

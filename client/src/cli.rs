@@ -130,7 +130,7 @@ pub enum Command {
     /// It first shows what it would do. A second run skips the files that are unchanged, and turns changed ones into proposals. To import
     /// designs in any state other than "proposed", you need a token with the scope `admin`. Exits with 1 if a file could not be imported.
     Import(Remote<archives::import::Import>),
-    /// Write the team's designs, with their pictures and decisions, into an empty folder
+    /// Write the team's designs, with their pictures, decisions, discussions and revisions, into an empty folder
     Export(Remote<archives::export::Export>),
     /// Write merged designs to their files in a git checkout, and turn commits that changed those files into proposals
     ///

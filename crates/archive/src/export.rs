@@ -6,17 +6,20 @@ use std::ops::Range;
 use model::file_path::{self, FileKind};
 use model::picture::{PictureMap, PictureName};
 
+mod discussion;
 mod folder;
 mod note;
+mod quote;
 mod record;
 pub(crate) mod relink;
 
+pub use discussion::{Discussion, discussion_path, revision, revision_path};
 pub use folder::Folder;
 pub use note::with_note;
 pub use record::{IndexLine, decision, decision_path, index};
 pub use relink::separate_pictures;
 
-/// The first line of an index or a decision, by which an import knows that it is no design.
+/// The first line of an index, a decision, a discussion or a revision, by which an import knows that it is no design.
 pub const MARK: &str = "<!-- Written by quorum export -->";
 /// The folder beside a text that has its uploaded pictures.
 const FOLDER: &str = "pictures/";

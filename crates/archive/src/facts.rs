@@ -55,6 +55,10 @@ pub fn describe(path: &str, file: &str) -> Facts {
     if FileKind::of(path) == FileKind::Yaml {
         return Facts { text_hash, ..from_fields(&Fields::of_yaml(&text)) };
     }
+    // A revision has its design's title, status and successor, which must not be read as those of another file.
+    if text.starts_with(export::MARK) {
+        return Facts { text_hash, is_generated: true, ..Facts::default() };
+    }
     let mut facts = from_fields(&Fields::of_markdown(&text));
     if text.len() <= MAX_POINTER_BYTES
         && facts.status.is_none()
@@ -78,7 +82,6 @@ pub fn describe(path: &str, file: &str) -> Facts {
             .collect(),
         is_empty: is_empty(&text),
         linked: crate::attachment::linked_in(&text),
-        is_generated: text.starts_with(export::MARK),
         warnings: source::encoding_warning(&text).into_iter().collect(),
         ..facts
     }

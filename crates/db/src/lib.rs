@@ -21,7 +21,7 @@ pub use discussion::{
 };
 pub use integrations::{channel_news, connections, deliveries, direct_messages, leases, pull_requests, readings};
 pub use library::{
-    access_requests, attachments, backlinks, designs, edited, history, imports, kept_files, labels, looks, maps, moves, owners,
+    access_requests, attachments, backlinks, designs, edited, exports, history, imports, kept_files, labels, looks, maps, moves, owners,
     participants, pictures, policies, ranking, readers, sources, templates, versions,
 };
 pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes, reminders};

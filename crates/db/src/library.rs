@@ -5,6 +5,7 @@ pub mod attachments;
 pub mod backlinks;
 pub mod designs;
 pub mod edited;
+pub mod exports;
 pub mod history;
 pub mod imports;
 pub mod kept_files;

@@ -11,6 +11,10 @@ use crate::common::{TestResponse, picture};
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
+mod discussions;
+mod fixture;
+mod revisions;
+
 /// A design's path, its text, and the key of each picture in the order of the text with the shade of its pixels.
 type Design = (&'static str, &'static str, &'static [(&'static str, u8)]);
 

@@ -326,3 +326,24 @@ async fn only_an_admins_sync_offers_a_template_and_only_once(db: PgPool) {
     repository.import("docs").await;
     assert_eq!(laptop.run(0, &["templates"]).await.matches("Imported template").count(), 1);
 }
+
+#[testkit::test(slow)]
+async fn it_writes_no_discussion_and_takes_no_exported_revision_for_a_design(db: PgPool) {
+    let repository = Repository::new(db).await;
+    let lines: Vec<String> = (1..20).map(|step| format!("Step {step} waits for entry {step} of the ledger.\n")).collect();
+    repository.decide(1, &format!("{TEXT}\n{}", lines.concat())).await;
+    repository.sync(0).await;
+    assert_eq!(repository.git(&["ls-files", "docs"]), format!("{FILE}\ndocs/flow.png\n"));
+
+    repository.laptop.run(0, &["export", "payments", ".out"]).await;
+    repository.shell("cp -r .out/quorum docs/; by cy");
+    assert_eq!(repository.sync(0).await, QUIET);
+    // Git takes this for a rename of the design's file to a revision's.
+    repository.shell(&format!("git reset --hard HEAD~; cp -r .out/quorum docs/; rm {FILE}; by cy"));
+    repository.laptop.command(&["sync", "docs", "--commit"]).output().await.unwrap();
+    repository.import("docs/quorum/0001").await;
+    let inventory: Value = repository.world.reader.get("/teams/payments/archive").await.json();
+    assert_eq!((&inventory["taken"], &inventory["designs"][0]["source"]["path"]), (&json!([1]), &json!(FILE)));
+    assert_eq!(repository.proposals(1).await, 2);
+    repository.shell("diff -r .out/quorum docs/quorum");
+}

@@ -40,6 +40,7 @@ pub async fn run(connection: &Connection, Export { team, folder, design }: Expor
     }
     let (mut after, mut progress) = (None::<String>, Progress::new("Writing file", None));
     let (mut paths, mut written) = (Folder::default(), 0_usize);
+    let mut missing = Vec::new();
     loop {
         let filters = query(&[("design", design.as_deref()), ("after", after.as_deref())]);
         let page: ExportedFiles = api.get(&format!("/teams/{team}/archive/files?{filters}")).await?;
@@ -51,6 +52,7 @@ pub async fn run(connection: &Connection, Export { team, folder, design }: Expor
             };
             let Some(bytes) = bytes else {
                 warn(&format!("The picture {path} was left out, because it was removed or you may not see it."));
+                missing.push(path);
                 continue;
             };
             io::replace_shared(&location, &bytes)?;
@@ -64,8 +66,12 @@ pub async fn run(connection: &Connection, Export { team, folder, design }: Expor
         }
         after = page.next;
         if after.is_none() {
-            let text = format!("Files written to {}: {written}.", folder.display());
-            return Ok(Output::new(text, json!({ "files": written })));
+            break;
         }
     }
+    if let Some((path, text)) = paths.place_missing(&missing) {
+        io::replace_shared(&folder.join(path), text.as_bytes())?;
+        written += 1;
+    }
+    Ok(Output::new(format!("Files written to {}: {written}.", folder.display()), json!({ "files": written })))
 }

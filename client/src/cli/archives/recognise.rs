@@ -29,17 +29,22 @@ pub async fn plan(
     admits: impl Fn(&str, &Inventory) -> bool,
 ) -> Result<Recognised> {
     let stored = own_paths(inventory);
+    // An exported revision resembles its design's file, and must never be taken for it.
+    let generated: HashSet<&String> =
+        entries.iter().filter(|entry| entry.facts.as_ref().is_some_and(|facts| facts.is_generated)).map(|entry| &entry.path).collect();
+    let is_free = |path: &&String| sender.source.has(path) && !stored.contains_key(*path) && !generated.contains(*path);
     let earlier =
         inventory.designs.iter().flat_map(|design| names(design, trail.repository).flatten().map(|path| (path.clone(), design.number)));
     let earlier: Vec<(String, i32)> = earlier.filter(|(path, _)| !sender.source.has(path)).collect();
     for source in inventory.designs.iter_mut().filter_map(|design| design.source.as_mut()).filter(|source| !sender.source.has(&source.path))
     {
-        if let Some(new) = trail.moved_to(&source.path).filter(|new| sender.source.has(new) && !stored.contains_key(*new)) {
+        if let Some(new) = trail.moved_to(&source.path).filter(is_free) {
             source.path.clone_from(new);
         }
     }
     let (mut rows, before) = (archive::plan(entries, inventory).rows, (own_paths(inventory), inventory.skipped.len()));
-    let doubts = identify(sender, &rows, trail, inventory).await?;
+    let candidates: Vec<&Row> = rows.iter().filter(|row| !generated.contains(&row.path)).collect();
+    let doubts = identify(sender, &candidates, trail, inventory).await?;
     let owned = own_paths(inventory);
     let is_stray =
         |row: &&Row| matches!(row.action, Action::Create | Action::Keep) && !owned.contains_key(&row.path) && !admits(&row.path, inventory);
@@ -66,7 +71,7 @@ fn own_paths(inventory: &Inventory) -> HashMap<String, i32> {
 }
 
 /// Looks for the design of each file that is at no design's path. Returns why some must be left out.
-async fn identify(sender: &Sender<'_>, rows: &[Row], trail: &Trail<'_>, inventory: &mut Inventory) -> Result<HashMap<String, String>> {
+async fn identify(sender: &Sender<'_>, rows: &[&Row], trail: &Trail<'_>, inventory: &mut Inventory) -> Result<HashMap<String, String>> {
     let (files, owned, mut doubts) = (sender.source, own_paths(inventory), HashMap::new());
     let text = |path: &str| files.text(path).unwrap_or_default();
     let mut finder = Finder::new(sender.api, sender.team, inventory, trail, |path| files.has(path));
@@ -75,7 +80,7 @@ async fn identify(sender: &Sender<'_>, rows: &[Row], trail: &Trail<'_>, inventor
     let guessed = rows.iter().filter(|row| row.moved).filter_map(|row| row.number);
     let guessed: HashSet<i32> = guessed.filter(|number| designs.get(number).is_some_and(|design| design.ties.names.is_empty())).collect();
     for Row { path, title, number, moved, .. } in
-        rows.iter().filter(|row| FileKind::of(&row.path) == FileKind::Markdown && file_path::is_safe(&row.path))
+        rows.iter().copied().filter(|row| FileKind::of(&row.path) == FileKind::Markdown && file_path::is_safe(&row.path))
     {
         // A token can give its design any path, which alone must not make a run read or write outside its folder.
         if let Some(owner) = owned.get(path).filter(|_| !trail.names(path).iter().any(|name| name.starts_with(&files.scope)))

@@ -209,7 +209,7 @@ operations! {
         after: Option<String>,
     } -> ExportedFiles, rest: {
         route: Get("/teams/{slug}/archive/files"), id: "export_files", tag: "archives",
-        summary: "List the files of an export: each design that you can read, its pictures and decisions, and an index.",
+        summary: "List the files of an export: each design that you can read, its pictures, decisions, discussion and revisions, and an index.",
         answer: Answer::json::<Self, ExportedFiles>(200, "One page"),
         is_strict: true,
     };

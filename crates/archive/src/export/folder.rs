@@ -6,8 +6,12 @@ use model::file_path;
 use unicode_normalization::UnicodeNormalization;
 
 use super::MARK;
+use super::discussion::is_in_discussion;
+use super::record::escape;
 use super::relink::{numbered, relink};
 use crate::{ExportedAttachment, ExportedFile, attachment, hash};
+
+const MISSING: &str = "quorum/missing-pictures.md";
 
 /// The paths that an export has used so far.
 #[derive(Default)]
@@ -44,17 +48,25 @@ impl Folder {
         self.take(&path, Some(&identity)).then_some((path, bytes))
     }
 
+    /// Returns the path and the text of a file that names the pictures which could not be written, if there are any.
+    pub fn place_missing(&mut self, pictures: &[String]) -> Option<(String, String)> {
+        let lines: String = pictures.iter().flat_map(|path| ["- ".into(), escape(path), "\n".into()]).collect();
+        let path = self.free_path(MISSING, None);
+        let text = format!("{MARK}\n# Missing pictures\n\nThese pictures were removed, or you may not see them.\n\n{lines}");
+        (!pictures.is_empty() && self.take(&path, None)).then_some((path, text))
+    }
+
     fn place_text(&mut self, file: &ExportedFile, pictures: &[ExportedFile]) -> Vec<ExportedFile> {
         let (wanted, mut text) = (&file.path, file.text.clone().unwrap_or_default());
         // Where a file has the name of its folder, only the top is left.
         let start = if self.is_under_file(wanted) { file_path::name(wanted) } else { wanted.as_str() };
         let path = self.free_path(start, None);
         self.take(&path, None);
-        if text.starts_with(MARK) {
-            text = self.relink_texts(text);
-        } else {
+        if !text.starts_with(MARK) {
             self.texts.entry(wanted.clone()).or_default().push(path.clone());
             self.latest.clone_from(wanted);
+        } else if !is_in_discussion(wanted) {
+            text = self.relink_texts(text);
         }
         let (mut files, mut renamed) = (Vec::new(), HashMap::new());
         for ExportedFile { path: own, picture, .. } in pictures {

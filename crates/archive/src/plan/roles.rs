@@ -77,7 +77,9 @@ fn role<'a>(files: &Files<'a>, entry: &'a Entry, owner: Option<&'a str>) -> Opti
     match owner {
         _ if facts.text_hash.is_empty() => Some(Role::Unusable(facts.warnings.concat())),
         _ if !file_path::is_safe(path) => Some(Role::Unusable("It is in a hidden folder, or its path is not allowed.".into())),
-        _ if facts.is_generated => Some(Role::Unusable("It is an index or a decision record that an export wrote.".into())),
+        _ if facts.is_generated => {
+            Some(Role::Unusable("An export wrote it. It is an index, a decision, a discussion or a revision.".into()))
+        }
         _ if is_template(path) => other("It is a template.", None),
         None if is_unfilled(own, facts) => other("It is a template: its title is a placeholder.", None),
         Some(owner) if owner == path => Some(Role::Design { stem: name(folder(path)), side: side_file(files, folder(path)) }),

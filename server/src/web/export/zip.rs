@@ -58,12 +58,16 @@ fn write(service: &Service, caller: &Caller, request: ExportFiles, mut page: Exp
     let (mut zip, mut folder) = (ZipWriter::new_stream(BufWriter::with_capacity(CHUNK_BYTES, out)), Folder::default());
     let (runtime, options) =
         (Handle::current(), SimpleFileOptions::default().compression_method(CompressionMethod::Deflated).compression_level(Some(1)));
+    let mut missing = Vec::new();
     loop {
         for ExportedFile { path, text, picture } in folder.place(&page.items) {
             let bytes = match picture.as_deref().and_then(|url| url.strip_prefix("/pictures/")) {
                 Some(name) => match runtime.block_on(service.get_picture(caller, name)) {
                     // The page shows the caller no such picture either.
-                    Err(service::Error(AppError::NotFound(_))) => continue,
+                    Err(service::Error(AppError::NotFound(_))) => {
+                        missing.push(path);
+                        continue;
+                    }
                     loaded => loaded.map_err(io::Error::other)?.1,
                 },
                 None => text.unwrap_or_default().into_bytes(),
@@ -75,9 +79,14 @@ fn write(service: &Service, caller: &Caller, request: ExportFiles, mut page: Exp
             zip.start_file(path, options)?;
             zip.write_all(&bytes)?;
         }
-        let Some(next) = page.next else { return zip.finish()?.flush() };
+        let Some(next) = page.next else { break };
         page = runtime.block_on(service.call(caller, ExportFiles { after: Some(next), ..request.clone() })).map_err(io::Error::other)?;
     }
+    if let Some((path, text)) = folder.place_missing(&missing) {
+        zip.start_file(path, options)?;
+        zip.write_all(text.as_bytes())?;
+    }
+    zip.finish()?.flush()
 }
 
 struct Sending(mpsc::Sender<io::Result<Bytes>>);

@@ -469,7 +469,7 @@ export type Facts = {
   links: Array<string>;
   /** The keys of its links to PDFs and pictures, and to any file by a repository's web address. */
   linked: Array<string>;
-  /** Whether an export wrote it, as an index or a decision. */
+  /** Whether an export wrote it, as an index, a decision, a discussion or a revision. */
   is_generated: boolean;
   /** The text to import instead, if it was in another program's Markdown. The other facts are then about this text. */
   converted?: string;

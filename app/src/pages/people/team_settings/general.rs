@@ -134,7 +134,7 @@ fn designs_group(names: GroupData<Names>) -> AnyView {
             <SettingRow label="Import" detail="A folder of designs, with their numbers and pictures.">
                 <a class="button compact" href=import>"Import an archive"</a>
             </SettingRow>
-            <SettingRow label="Export" detail="Every design that you can read, with pictures and decisions." more=Some(sync)>
+            <SettingRow label="Export" detail="Every design that you can read, with its pictures, decisions, discussion and revisions." more=Some(sync)>
                 <a class="button compact" href=export rel="external" download="">"Export as a zip"</a>
             </SettingRow>
         </SettingGroup>

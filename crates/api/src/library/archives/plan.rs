@@ -81,7 +81,7 @@ pub struct Facts {
     /// The keys of its links to PDFs and pictures, and to any file by a repository's web address.
     #[serde(default)]
     pub linked: Vec<String>,
-    /// Whether an export wrote it, as an index or a decision.
+    /// Whether an export wrote it, as an index, a decision, a discussion or a revision.
     pub is_generated: bool,
     /// The text to import instead, if it was in another program's Markdown. The other facts are then about this text.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,4 +1,8 @@
-//! Lists the files of an export: first the designs, then the files that are none, the index, and last the attachments.
+//! Lists the files of an export: the designs, the files that are none, the index, the discussions, the revisions and the attachments.
+//!
+//! The team's own files come first, so that they keep their paths if one collides with a discussion's.
+
+use std::ops::RangeInclusive;
 
 use api::archives::{ExportFiles, ExportedFile, ExportedFiles};
 use archive::export::{self, IndexLine};
@@ -17,6 +21,10 @@ use crate::input::keyset;
 use crate::writing::texts::file_format;
 use crate::{Error, Handle, Result, Service};
 
+mod discussions;
+mod revisions;
+mod threads;
+
 /// A page ends at this many designs, or once its texts are this long.
 const PAGE_DESIGNS: i64 = 50;
 const PAGE_BYTES: usize = 4 << 20;
@@ -30,10 +38,16 @@ impl Handle<ExportFiles> for Service {
             Some(number) => self.authorize_design(caller, &team, number, Permission::Read).await?.0,
             None => self.authorize_team(caller, &team, Permission::Read).await?,
         };
-        // The cursor is the next design's number, `/` and the next file's path, or the next attachment's id.
+        // The cursor is the next design's number, `/` and the next file's path, a word and numbers, or the next attachment's id.
         match after.as_deref() {
             None => self.export_designs(grant, design, 1).await,
             Some(path) if path.starts_with('/') && !path.contains('\0') => self.export_rest(grant, design, &path[1..]).await,
+            Some(cursor) if let Some(first) = cursor.strip_prefix(discussions::CURSOR) => {
+                self.export_discussions(grant, design, keyset::parse_number(first)?).await
+            }
+            Some(cursor) if let Some(first) = cursor.strip_prefix(revisions::CURSOR) => {
+                self.export_revisions(grant, design, revisions::parse_cursor(first)?).await
+            }
             Some(cursor) => match cursor.parse() {
                 Ok(first) => self.export_attachment((grant.team, grant.account), design, first).await,
                 Err(_) => self.export_designs(grant, design, keyset::parse_number(cursor)?).await,
@@ -70,12 +84,12 @@ impl Service {
     }
 
     async fn export_designs(&self, grant: Grant, only: Option<i32>, first: i32) -> Result<ExportedFiles> {
-        let numbers = first.max(only.unwrap_or(first))..=only.unwrap_or(i32::MAX);
+        let numbers = numbers_from(first, only);
         let mut page = ExportedFiles { next: Some("/".into()), ..ExportedFiles::default() };
         for row in db::sources::list_designs(&self.db, (grant.team, grant.account), numbers, false, Some(PAGE_DESIGNS)).await? {
             page.next = Some(row.number.saturating_add(1).to_string());
             self.export_design(row, &mut page.items).await?;
-            if page.items.iter().filter_map(|file| file.text.as_ref()).map(String::len).sum::<usize>() > PAGE_BYTES {
+            if is_full(&page) {
                 break;
             }
         }
@@ -112,7 +126,7 @@ impl Service {
         if only.is_none() {
             items.push(self.export_index(grant).await?);
         }
-        Ok(ExportedFiles { items, ..self.export_attachment(reader, only, uuid::Uuid::nil()).await? })
+        Ok(ExportedFiles { items, attachments: Vec::new(), next: Some(format!("{}1", discussions::CURSOR)) })
     }
 
     /// It is the folder's README, unless the archive has its own.
@@ -130,6 +144,14 @@ impl Service {
         let (path, root) = if is_taken { ("quorum/README.md", "../") } else { ("README.md", "") };
         Ok(ExportedFile { path: path.into(), text: Some(export::index(&lines, root)), picture: None })
     }
+}
+
+fn numbers_from(first: i32, only: Option<i32>) -> RangeInclusive<i32> {
+    first.max(only.unwrap_or(first))..=only.unwrap_or(i32::MAX)
+}
+
+fn is_full(page: &ExportedFiles) -> bool {
+    page.items.iter().filter_map(|file| file.text.as_ref()).map(String::len).sum::<usize>() > PAGE_BYTES
 }
 
 fn path_of(row: &InventoryRow) -> String {
