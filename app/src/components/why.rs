@@ -34,9 +34,13 @@ pub fn loaded_marks(text: impl Fn() -> ExplainedText + Send + Sync + 'static) ->
 
 /// Returns what a line that opens the card says, unless the passage has only open proposals.
 pub fn mark_label(mark: &PassageMark) -> Option<AnyView> {
-    let (icon, heading) = if mark.has_open_question { ("circle-help", "Open question") } else { ("history", "Why?") };
-    let words = spell_out(mark.words.as_deref()?);
-    let ending = mark.ending.as_ref().map(|ending| format!("{}{}", spell_out(ending), if words.is_empty() { "" } else { ": " }));
+    let (icon, heading, ending, words) = match &mark.answer {
+        _ if mark.has_open_question => ("circle-help", "Open question", None, mark.words.as_ref()?),
+        Some(answer) => ("check", "Answered", Some(answer.by.signature()), &answer.body),
+        None => ("history", "Why?", mark.ending.clone(), mark.words.as_ref()?),
+    };
+    let words = spell_out(words);
+    let ending = ending.map(|ending| format!("{}{}", spell_out(&ending), if words.is_empty() { "" } else { ": " }));
     Some(view! { <Icon name=icon/> <span><b>{heading}</b> " " <strong>{ending}</strong>{words}</span> }.into_any())
 }
 

@@ -25,6 +25,7 @@ pub(super) fn entry_view(entry: HistoryEntry, team: &str, number: i32) -> AnyVie
         EntryKind::Amended => format!("Amended by {}", by.name),
         _ if thread.as_ref().is_some_and(|thread| thread.is_carried) => format!("Changed for a comment in {review}"),
         EntryKind::Settled => format!("Settled in {review}"),
+        EntryKind::LeftOpen if thread.as_ref().is_some_and(|thread| thread.answer.is_some()) => format!("A follow-up from {review}"),
         EntryKind::LeftOpen => format!("Not settled in {review}"),
     };
     let link = match (version, &thread) {

@@ -7,6 +7,7 @@ use time::OffsetDateTime;
 
 use super::thread::{Comment, Conclusion, Ending};
 use crate::account::Person;
+use crate::decision::CommentExcerpt;
 use crate::ids::{ProposalId, ThreadId};
 use crate::revision::ComparisonSide;
 
@@ -40,6 +41,8 @@ pub struct PassageMark {
     /// The start of the unanswered question, or else of the newest reason. `None` if there are only open proposals.
     pub words: Option<String>,
     pub has_open_question: bool,
+    /// The answer to a follow-up on these words, unless they were amended since. Only an unanswered question leads before it.
+    pub answer: Option<CommentExcerpt>,
     /// Whether the explained proposal changes the passage.
     pub is_changed: bool,
     pub threads: Vec<ThreadId>,
@@ -135,6 +138,15 @@ pub struct EntryThread {
     pub settled: Option<OffsetDateTime>,
     /// `None` for a question.
     pub ending: Option<EntryEnding>,
+    /// What its follow-up was finished with, as plain text. The ending says the same.
+    pub answer: Option<CommentExcerpt>,
+}
+
+impl EntryThread {
+    /// Returns whether the merge left it as a follow-up, which may be done by now.
+    pub fn is_follow_up(&self) -> bool {
+        self.ending.as_ref().is_some_and(|ending| ending.kind == Ending::FollowUp)
+    }
 }
 
 /// How a point ended for one passage, as plain text.

@@ -10,6 +10,7 @@ use leptos_router::hooks::use_location;
 use leptos_router::location::Location;
 use model::bridge::marks::ThreadMark;
 use model::ids::ThreadId;
+use model::invisible::spell_out;
 use model::why::lines::stack_lines;
 use model::why::{PassageHistory, PassageMark};
 
@@ -119,18 +120,8 @@ fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<Th
             // A passage that only open proposals change is measured but, being empty, not painted.
             let to = if mark.words.is_some() { to } else { from };
             let resolved = !mark.has_open_question;
-            Some(ThreadMark {
-                id: mark.id,
-                from,
-                to,
-                old: None,
-                start: "",
-                end: "",
-                kind: "history",
-                resolved,
-                suggestion: None,
-                answer: None,
-            })
+            let answer = mark.answer.map(|answer| spell_out(&format!("Answered by {}", answer.signed())));
+            Some(ThreadMark { id: mark.id, from, to, old: None, start: "", end: "", kind: "history", resolved, suggestion: None, answer })
         };
         let json = serde_json::to_string(&marks.get().into_iter().filter_map(passage).collect::<Vec<_>>()).unwrap_or_else(|_| "[]".into());
         mount_point.with_mounted(|text| text.set_threads(&json));

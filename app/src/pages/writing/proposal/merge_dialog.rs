@@ -198,7 +198,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     .into_any()
 }
 
-fn actions(&MergeForm { revision, sorting, merge, .. }: &MergeForm, awaited: Memo<Vec<Person>>, blocked: Signal<bool>) -> AnyView {
+fn actions(&MergeForm { revision, sorting, plans, merge, .. }: &MergeForm, awaited: Memo<Vec<Person>>, blocked: Signal<bool>) -> AnyView {
     let open = expect_context::<Dialogs>().merging;
     let label = move || match &awaited.get()[..] {
         [] => "Merge".to_owned(),
@@ -208,7 +208,7 @@ fn actions(&MergeForm { revision, sorting, merge, .. }: &MergeForm, awaited: Mem
     view! {
         <div class="actions">
             <Show when=move || revision.is_replaced.get()><NewerRevisionNotice shown=revision.number/></Show>
-            <p class="muted small">{move || sorting.describe()}</p>
+            <p class="muted small">{move || sorting.describe(plans.follow_ups().len())}</p>
             <button type="button" class="button quiet" on:click=move |_| open.set(false)>
                 {move || if awaited.read().is_empty() { "Cancel" } else { "Wait" }}
             </button>

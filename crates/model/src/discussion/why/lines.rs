@@ -47,6 +47,7 @@ mod tests {
             ending: None,
             words: Some(words.into()),
             has_open_question: false,
+            answer: None,
             is_changed: false,
             threads: Vec::new(),
             rivals: Vec::new(),

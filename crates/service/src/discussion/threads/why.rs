@@ -17,6 +17,7 @@ use crate::people::account_limits::Cost;
 use crate::review::decisions::words::FirstWords;
 use crate::{Error, Handle, Result, Service};
 
+mod answers;
 mod endings;
 mod events;
 mod explanation;

@@ -5,7 +5,8 @@ use api::home::GetHome;
 use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
 use api::standing::{AnswerFollowUp, GetStanding};
 use api::threads::{PostReply, ResolveThread};
-use model::decision::{Decisions, Fate, TaskFollowUp};
+use api::why::ExplainPassages;
+use model::decision::{Decisions, Disagreement, Fate, TaskFollowUp};
 use model::ids::ProposalId;
 use model::review::Verdict;
 use model::thread::{Kind, Outcome};
@@ -109,7 +110,7 @@ async fn an_answer_finishes_a_follow_up_and_leaves_the_text_as_it_is(db: PgPool)
 
     world.service.call(&world.bo, answer(thread, "Yes, **Compliance** asks for seven.")).await.unwrap();
     assert_eq!(answer_shown(&world).await.unwrap(), "Bo: Yes, Compliance asks for seven.");
-    assert_eq!((is_on_bos_home(&world).await, card(&world).await.standing.version), (false, 1));
+    assert_eq!((world.your_turn(&world.bo).await, card(&world).await.standing.version), (vec![], 1));
     let why = ExplainPassages { team: SLUG.into(), number: 1, quote: Some("the auditors".into()), version: None, proposal: None };
     let passage = world.service.call(&world.vi, why).await.unwrap().remove(0);
     assert_eq!(passage.mark.answer.map(|answer| answer.signed()), answer_shown(&world).await);
@@ -134,6 +135,18 @@ async fn a_merge_without_the_later_edits_takes_the_tasks_of_its_revision(db: PgP
     world.service.call(&world.ada, MergeRevisionOnly { tasks, review_by, ..MergeRevisionOnly::new(proposal, 1) }).await.unwrap();
     let shown = card(&world).await;
     assert_eq!((shown.follow_ups[0].words.as_str(), shown.standing.recheck.unwrap().by.as_str()), (AUDITORS, "2099-04-01"));
+}
+
+#[testkit::test]
+async fn the_choices_show_the_disagreements_that_the_decision_will_keep(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = first(&world).await;
+    let thread = world.start_thread(&world.cy, proposal, "small region", Kind::Question).await;
+    let reply = |outcome, body: &str| PostReply { thread, body: body.into(), outcome: Some(outcome), once: false, changes: vec![] };
+    world.service.call(&world.ada, reply(Outcome::WontDo, "It is safer.")).await.unwrap();
+    world.service.call(&world.cy, reply(Outcome::Disagree, "It is too slow.")).await.unwrap();
+    let shown = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().disagreements;
+    assert_eq!(shown.iter().map(Disagreement::sentence).collect::<Vec<_>>(), ["Cy disagrees. It is too slow."]);
 }
 
 #[testkit::test]

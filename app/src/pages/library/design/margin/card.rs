@@ -4,13 +4,18 @@ use api::threads::{Reply, ResolveThread};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use model::ids::ThreadId;
-use model::why::{EntryKind, HistoryEntry, PassageHistory};
+use model::sentence::{strip_tags, truncate_quote};
+use model::why::{EntryKind, EntryThread, HistoryEntry, PassageHistory};
 
 use super::Margin;
 use super::question::{AskForm, QuestionField};
 use crate::components::{Call, CallError, CallForm, FieldDraft, PassageTimeline, SubmitButton, Toasts};
 use crate::editor;
+use crate::pages::library::design::answer_dialog::answer_button;
 use crate::pages::signing_in::auth::on_success;
+
+/// Enough to recognise what is answered.
+const MAX_ASKED_CHARS: usize = 240;
 
 /// The card's open form. It has one at most.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -116,10 +121,26 @@ fn thread_actions(card: Card, entry: Memo<HistoryEntry>) -> AnyView {
         }
     };
     view! {
+        {answer_action(card, entry)}
         <Show when=move || card.form.get() == Some(Form::Reply(thread)) fallback=buttons><ReplyForm card thread/></Show>
         <CallError of=resolve.value()/>
     }
     .into_any()
+}
+
+/// Returns the button that answers a follow-up which has no answer yet, with its dialog.
+fn answer_action(card: Card, entry: Memo<HistoryEntry>) -> Option<AnyView> {
+    let thread = entry.get_untracked().thread.filter(EntryThread::is_follow_up)?;
+    let asked = truncate_quote(&thread.comments.first().map_or(thread.quote, |first| strip_tags(&first.html)), MAX_ASKED_CHARS);
+    let answered = Callback::new(move |()| {
+        card.margin.refetch();
+        card.close_form();
+    });
+    let (button, dialog) = answer_button(thread.id, &asked, "button soft compact", answered);
+    let is_answered = move || entry.with(|entry| entry.thread.as_ref().is_some_and(|thread| thread.answer.is_some()));
+    // Escape closes only the dialog, and not the card around it.
+    let on_key = |event: KeyboardEvent| event.stop_propagation();
+    Some(view! { <div hidden=is_answered>{button}</div> <div class="why-dialog" on:keydown=on_key>{dialog}</div> }.into_any())
 }
 
 #[component]

@@ -1,10 +1,9 @@
 //! One point of a merge: its three choices, and the fields that the chosen one needs.
 
 use leptos::prelude::*;
-use model::account::Person;
 use model::decision::{Fate, MAX_WORDS, OpenPoint, ThreadOutcome};
-use model::ids::AccountId;
 
+use super::follow_up_fields::person_and_day;
 use super::sorting::Sorting;
 use crate::components::{Avatar, KindTag, reveal_first};
 
@@ -84,30 +83,8 @@ fn words_field(choice: Choice, outcome: ThreadOutcome) -> AnyView {
 }
 
 fn follow_up_fields(choice: Choice, outcome: ThreadOutcome) -> AnyView {
-    let people = Memo::new(move |_| choice.sorting.offered.with(|all| all.as_ref().map_or_default(|all| all.people.clone())));
-    let options = move || {
-        let chosen = untrack(|| choice.outcome()).and_then(|outcome| outcome.person);
-        let option = |Person { id, name, .. }: Person| {
-            let selected = id == chosen;
-            view! { <option value=id.map(|id| id.to_string()) selected=selected>{name}</option> }
-        };
-        people.get().into_iter().map(option).collect_view()
-    };
-    let choose = move |event| choice.change(|outcome| outcome.person = event_target_value(&event).parse::<AccountId>().ok());
-    let due = outcome.due.clone();
-    view! {
-        <div class="merge-fields">
-            {words_field(choice, outcome)}
-            <select class="input" aria-label="Who" required=true on:change=choose><option value="">"Who?"</option>{options}</select>
-            <input
-                class="input"
-                type="date"
-                aria-label="By when"
-                required=true
-                value=due
-                on:input=move |event| choice.change(|outcome| outcome.due = Some(event_target_value(&event)))
-            />
-        </div>
-    }
-    .into_any()
+    let on_person = Callback::new(move |person| choice.change(|outcome| outcome.person = person));
+    let on_day = Callback::new(move |day| choice.change(|outcome| outcome.due = Some(day)));
+    let fields = person_and_day(choice.sorting.offered, (outcome.person, on_person), (outcome.due.clone().unwrap_or_default(), on_day));
+    view! { <div class="merge-fields">{words_field(choice, outcome)} {fields}</div> }.into_any()
 }

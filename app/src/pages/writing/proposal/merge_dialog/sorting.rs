@@ -138,10 +138,10 @@ impl Sorting {
     }
 
     /// Returns "The decision will list 2 risks and 1 follow-up. Only the summary can be corrected later."
-    pub(super) fn describe(self) -> String {
+    pub(super) fn describe(self, followed_tasks: usize) -> String {
         let fates: Vec<Fate> = self.points().iter().filter_map(|point| self.outcome(point)).map(|outcome| outcome.fate).collect();
         let count = |own: Fate| fates.iter().filter(|fate| **fate == own).count();
-        let counts = [(count(Fate::Risk) + self.added.with(Vec::len), "risk"), (count(Fate::FollowUp), "follow-up")];
+        let counts = [(count(Fate::Risk) + self.added.with(Vec::len), "risk"), (count(Fate::FollowUp) + followed_tasks, "follow-up")];
         let name = |(count, noun): (usize, &str)| (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
         let listed: Vec<String> = counts.into_iter().filter_map(name).collect();
         if listed.is_empty() {

@@ -76,6 +76,7 @@ impl Service {
             own = Some(self.texts.reword(&text, &self.texts.hash(markdown).await?).await?);
         }
         let mut events = self.thread_events(&lineage, linked).await?;
+        self.add_answers(&mut events).await?;
         if subject.proposal.is_none_or(|(_, _, is_open)| is_open) {
             events.extend(self.proposed_events(&lineage, &text, subject.proposal.map(|(proposal, ..)| proposal)).await?);
         }

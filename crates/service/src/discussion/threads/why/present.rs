@@ -136,6 +136,7 @@ fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
         ending: ending.flatten(),
         words,
         has_open_question: lead.is_some_and(|event| event.entry.kind == EntryKind::OpenQuestion),
+        answer: events().filter(|event| !event.entry.is_outdated).find_map(|event| event.entry.thread.as_ref()?.answer.clone()),
         is_changed: passage.is_changed,
         threads: explanation.threads_of(passage).collect(),
         rivals,

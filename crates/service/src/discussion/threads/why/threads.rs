@@ -60,6 +60,7 @@ fn events_of(
                 is_carried: false,
                 settled,
                 ending,
+                answer: None,
             }),
         };
         Event { entry, opening: opening.to_owned(), asked: first.map(|first| first.at), place, since }
