@@ -10,6 +10,7 @@ mod codes;
 mod conflicts;
 mod corrections;
 mod decisions;
+mod disagreements;
 mod exports;
 mod feed;
 mod fixture;

@@ -6,6 +6,7 @@ mod code_host_addresses;
 mod comment_time;
 mod decision_log;
 mod decisions;
+mod disagreements;
 mod gate;
 mod gates_in_lists;
 mod later_edits;

@@ -5,7 +5,7 @@ use db::checkpoints::{Checkpoint, CheckpointReason};
 use db::decisions::{NewDecision, NewVersion};
 use db::log::DocumentState;
 use db::revisions::NewRevision;
-use model::decision::ThreadOutcome;
+use model::decision::{Disagreement, ThreadOutcome};
 use model::design::DesignState;
 use model::ids::DesignId;
 use model::proposal::ClosedAs;
@@ -37,7 +37,7 @@ pub fn is_closed(state: ImportState) -> bool {
 
 pub async fn enter(change: &mut Change, arrival: &Arrival, state: ImportState, successor: Option<DesignId>) -> Result<()> {
     if state.has_accepted_text() {
-        accept(change, arrival, "", &[]).await?;
+        accept(change, arrival, Carried::default()).await?;
     } else {
         propose(change, arrival).await?;
     }
@@ -72,21 +72,29 @@ pub async fn keep_first_text(change: &mut Change, Arrival { proposal, file, .. }
     Ok(db::checkpoints::insert_permanent(&mut *change.tx, &first, CheckpointReason::First).await?)
 }
 
+/// What a moved design brings of its decisions. An imported one has none of it.
+#[derive(Clone, Copy, Default)]
+pub struct Carried<'a> {
+    pub summary: &'a str,
+    pub risks: &'a [ThreadOutcome],
+    pub disagreements: &'a [Disagreement],
+}
+
 /// Stores what a merge would, but a decision without votes or a gate.
-pub async fn accept(change: &mut Change, arrival: &Arrival, summary: &str, outcomes: &[ThreadOutcome]) -> Result<()> {
+pub async fn accept(change: &mut Change, arrival: &Arrival, carried: Carried<'_>) -> Result<()> {
     let Arrival { design, proposal, pictures, state, at, .. } = arrival;
     log::create(&mut change.tx, *proposal, change.by.team, InitialContent::Fork(state), *at).await?;
     if !pictures.is_empty() {
         db::pictures::set_in_proposal(&mut change.tx, *proposal, pictures).await?;
         db::pictures::hold(&mut change.tx, *design, change.by.account, pictures).await?;
     }
-    decide(change, arrival, 0, summary, outcomes).await?;
+    decide(change, arrival, 0, carried).await?;
     let context = db::context::find(&mut *change.tx, *proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
     Ok(db::context::mark_merged(&mut change.tx, &context, 1, DesignState::Accepted).await?)
 }
 
 /// Stores the revision, the version and the decision for the text that the log has at `seq`.
-pub async fn decide(change: &mut Change, arrival: &Arrival, seq: i64, summary: &str, outcomes: &[ThreadOutcome]) -> Result<()> {
+pub async fn decide(change: &mut Change, arrival: &Arrival, seq: i64, carried: Carried<'_>) -> Result<()> {
     let Arrival { design, proposal, title, file, state, sections, origin, authors, at, .. } = arrival;
     let (design, proposal, at, by, text) = (*design, *proposal, *at, change.by.account, &*file.text);
     let (content_hash, pictures_hash) = (&content_hash(title, text), pictures::hash(&arrival.pictures));
@@ -124,9 +132,9 @@ pub async fn decide(change: &mut Change, arrival: &Arrival, seq: i64, summary: &
         gate: &[],
         practices: &[],
         risks: &[],
-        summary,
-        outcomes,
-        disagreements: &[],
+        summary: carried.summary,
+        outcomes: carried.risks,
+        disagreements: carried.disagreements,
         imported: Some(origin),
         by,
         at,

@@ -6,7 +6,7 @@ use bus::Hint;
 use db::attachments::Parent;
 use db::locks::TeamLock;
 use model::account::Caller;
-use model::decision::{Decisions, MAX_SUMMARY, MAX_WORDS, Risk, ThreadOutcome};
+use model::decision::{Decisions, Disagreement, MAX_SUMMARY, MAX_WORDS, Risk, ThreadOutcome};
 use model::design::DesignState;
 use model::ids::{DesignId, ProposalId, TeamId, ThreadId};
 use model::lifecycle::ForeignDesign;
@@ -161,7 +161,10 @@ async fn insert_copy(
     db::attachments::copy(&mut change.tx, old, (team, *design)).await?;
     let carry = |risk: &Risk| ThreadOutcome::risk(ThreadId(fresh_id()), shorten(&risk.words, MAX_WORDS));
     let risks: Vec<ThreadOutcome> = decisions.risks.iter().filter(|risk| risk.retired.is_none()).map(carry).collect();
-    states::accept(change, arrival, &summarise(decisions), &risks).await?;
+    let standing = decisions.disagreements.iter().filter(|one| one.retired.is_none());
+    let disagreements: Vec<Disagreement> = standing.map(|one| Disagreement { thread: None, ..one.clone() }).collect();
+    states::accept(change, arrival, states::Carried { summary: &summarise(decisions), risks: &risks, disagreements: &disagreements })
+        .await?;
     if state != DesignState::Accepted {
         db::designs::update_state(&mut change.tx, *design, state, None, *at).await?;
     }
@@ -170,8 +173,10 @@ async fn insert_copy(
 
 /// Returns all the words that move, and so may refer to designs of the old team.
 fn carried_words(arrival: &Arrival, decisions: &Decisions) -> String {
-    let risks: Vec<&str> = decisions.risks.iter().filter(|risk| risk.retired.is_none()).map(|risk| risk.words.as_str()).collect();
-    format!("{}\n{}\n{}\n{}", arrival.title, arrival.file.text, summarise(decisions), risks.join("\n"))
+    let risks = decisions.risks.iter().filter(|risk| risk.retired.is_none()).map(|risk| risk.words.clone());
+    let disagreements = decisions.disagreements.iter().filter(|one| one.retired.is_none()).map(Disagreement::sentence);
+    let kept: Vec<String> = risks.chain(disagreements).collect();
+    format!("{}\n{}\n{}\n{}", arrival.title, arrival.file.text, summarise(decisions), kept.join("\n"))
 }
 
 /// Returns the amendments since the newest summary, newest first, and then that summary, because the new design has only one decision.

@@ -48,7 +48,7 @@ impl Rewrite<'_> {
         db::imports::correct(&mut change.tx, design, corrected).await?;
         let seq = db::log::find_head(&mut *change.tx, proposal).await?.map_or(0, |head| head.seq);
         if is_accepted {
-            states::decide(change, &arrival, seq, "", &[]).await?;
+            states::decide(change, &arrival, seq, states::Carried::default()).await?;
             return Ok(replaced);
         }
         if seq == 0 {
