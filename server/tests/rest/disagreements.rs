@@ -3,7 +3,7 @@
 use std::io::{Cursor, read_to_string};
 use std::path::Path;
 
-use api::erasure::ErasePerson;
+use api::hand_over::ErasePerson;
 use api::readers::{AddReader, SetRestricted};
 use model::role::Role;
 use model::token::Scope;

@@ -74,7 +74,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
             <Show when=move || is_folded.get()><PointLine thread state/></Show>
             {suggests.then(|| view! { <SuggestionView thread/> })}
             <ol class="thread-comments">
-                <For each=move || thread.get().comments key=|comment| (comment.id, comment.is_provisional) let(comment)>
+                <For each=move || thread.get().comments key=|comment| (comment.id, comment.is_provisional, comment.outcome.is_some()) let(comment)>
                     <CommentView comment thread/>
                 </For>
             </ol>

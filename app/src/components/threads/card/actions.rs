@@ -31,8 +31,11 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     let is_written_in = move || margin.writing_in.get() == Some(thread.with_untracked(|thread| thread.id));
     let is_answering =
         Memo::new(move |before| thread.with(|thread| takes_answer(thread, state.get())) || (before == Some(&true) && is_written_in()));
-    let may_reconsider =
-        move || state.get() == PointState::Settled && margin.round.get().sent.is_some() && thread.with(Thread::is_started_by_caller);
+    let may_reconsider = move || {
+        matches!(state.get(), PointState::Settled | PointState::Waiting)
+            && margin.round.get().sent.is_some()
+            && thread.with(Thread::is_started_by_caller)
+    };
     view! {
         <Show when=move || was_active.get() && is_answering.get() && may_answer()><AnswerForm thread/></Show>
         <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread is_active/></Show>

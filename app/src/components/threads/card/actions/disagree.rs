@@ -87,7 +87,7 @@ impl DisagreeForm {
     }
 }
 
-/// Lets the starter of a resolved point change their mind until the merge, in either direction.
+/// Lets the starter of a point that needs no check change their mind until the merge, in either direction.
 #[component]
 pub(super) fn DisagreementActions(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
