@@ -8,7 +8,7 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 
 /// One entry of `decisions.disagreements`.
-#[derive(Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct StoredDisagreement {
     pub id: RiskId,
     /// `None` if the account had been deleted before the merge.
@@ -22,7 +22,7 @@ pub struct StoredDisagreement {
     pub overruled: Option<StoredOverride>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct StoredOverride {
     pub by: Option<AccountId>,
     pub reason: String,
