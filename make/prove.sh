@@ -120,6 +120,7 @@ prove threads random QUORUM_TEXTS 500 service whatever_is_done_to_a_text
 prove answers random QUORUM_ANSWERS 30 service each_comment_comes_back_with_its_own_fix
 prove lives random QUORUM_LIVES 10 service every_place_agrees_on_where_a_design_stands
 prove steps random QUORUM_REVIEWS 10 service somebody_always_has_a_next_step
+prove records random QUORUM_RECORDS 40 server the_same_record_by_every_door
 prove checkouts random QUORUM_CHECKOUTS 40 server no_words_vanish_from_a_checkout
 prove yjs random QUORUM_CASES 10000 server rooms::differential::
 prove properties properties "$RANDOM"

@@ -351,7 +351,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
       await expect(ada.page.getByRole('main')).toContainText(words)
     const vera = new Member((await team.signInAs('Vera', 'viewer')).page)
     await vera.open(design)
-    await vera.use(vera.page.getByRole('button', { name: new RegExp(`^Why. Changed for Gus.*${REMINDER}`) }).last())
+    await vera.use(vera.page.getByRole('button', { name: `Why? Changed for Gus Guard: ${REMINDER}` }).last())
     await expect(vera.page.getByRole('region', { name: 'Why?' })).toContainText(new RegExp(`Changed for a comment.*${REMINDER}`, 's'))
     await vera.open(`/teams/${team.slug}`)
     await expect(vera.page.getByRole('main')).toContainText('A trial lasts ten days.')

@@ -25,6 +25,7 @@ mod other_releases;
 mod pictures;
 mod problem_details;
 mod problems;
+mod same_record;
 mod schemas;
 mod story;
 mod sync;

@@ -123,9 +123,11 @@ pub async fn list_guest_verdicts(db: impl PgExecutor<'_>, design: DesignId) -> s
     Ok(verdicts.collect())
 }
 
-/// Lists all of a design's published threads, each with its task if it is a follow-up.
+/// Lists a design's published threads, each with its task if it is a follow-up. One that only repeats a review is left out.
 pub async fn list_threads(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec<(ThreadId, Option<String>)>> {
-    let rows = sqlx::query!("select id, follow_up from threads where design = $1", design.0).fetch_all(db).await?;
+    let query =
+        sqlx::query!("select id, follow_up from threads where design = $1 and (due is not null or not only_repeats_reviews(id))", design.0);
+    let rows = query.fetch_all(db).await?;
     Ok(rows.into_iter().map(|row| (ThreadId(row.id), row.follow_up)).collect())
 }
 

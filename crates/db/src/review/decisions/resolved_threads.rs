@@ -37,10 +37,7 @@ pub async fn save_resolved_threads(
                 -- the open ones went on to the accepted text
                 select id, kind, quote, created_by, resolved_by, created_at, $5::jsonb -> threads.id::text as ended
                 from threads
-                where threads.proposal = decisions.proposal and threads.resolved_at is not null and threads.kind <> 'note' and (
-                    not exists (select from reviews where point = threads.id)
-                    or exists (select from comments where thread = threads.id and id not in (select id from reviews where point = threads.id))
-                )
+                where threads.proposal = decisions.proposal and threads.resolved_at is not null and threads.kind <> 'note' and not only_repeats_reviews(threads.id)
                 order by created_at desc, id desc
                 limit $3
             ) as threads
