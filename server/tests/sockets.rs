@@ -271,16 +271,7 @@ async fn a_merge_without_the_later_edits_leaves_an_editors_text_alone_and_refuse
     let fixture = Fixture::new(db).await;
     let (service, ada, proposal) = (&fixture.server.service, fixture.ada.caller(), fixture.proposal);
     service.call(&ada, SendForReview::new(proposal, Vec::new())).await.unwrap();
-    let approval = SubmitReview {
-        proposal,
-        revision: 1,
-        verdict: Verdict::Approve,
-        summary: String::new(),
-        sent: None,
-        resolve_own: false,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let approval = SubmitReview::new(proposal, 1, Verdict::Approve);
     service.call(&fixture.admin.caller(), approval).await.unwrap();
     service.call(&ada, MergeText { proposal, base: TEXT.into(), text: format!("{TEXT}\nLater.\n") }).await.unwrap();
     let mut editor = fixture.open_editor().await;
@@ -321,22 +312,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
     service.call(&ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
     refused(&mut editor, "closed").await;
     service.call(&ada, ReopenProposal { proposal }).await.unwrap();
-    service
-        .call(
-            &admin,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
-        .await
-        .unwrap();
+    service.call(&admin, SubmitReview::new(proposal, 1, Verdict::Approve)).await.unwrap();
     service.call(&ada, MergeProposal::new(proposal, 1)).await.unwrap();
     refused(&mut editor, "closed").await;
 

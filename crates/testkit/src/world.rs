@@ -145,21 +145,7 @@ impl World {
     }
 
     pub async fn review(&self, who: &Caller, proposal: ProposalId, revision: i32, verdict: Verdict) -> Result<ReviewId> {
-        self.service
-            .call(
-                who,
-                SubmitReview {
-                    proposal,
-                    revision,
-                    verdict,
-                    summary: String::new(),
-                    sent: None,
-                    resolve_own: false,
-                    disagreement: String::new(),
-                    as_point: false,
-                },
-            )
-            .await
+        self.service.call(who, SubmitReview::new(proposal, revision, verdict)).await
     }
 
     /// Starts a thread on `quote`, as if it were selected in the Read view.

@@ -38,16 +38,7 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
         let (reviewers, note) = (vec![bo.account.into()], "Mind the kestrels.".into());
         let sending = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: vec![], answers: None };
         let revision = service.call(&author, sending).await.expect("a revision");
-        let review = SubmitReview {
-            proposal,
-            revision,
-            verdict,
-            summary: summary.into(),
-            sent: None,
-            resolve_own: false,
-            disagreement: String::new(),
-            as_point: false,
-        };
+        let review = SubmitReview { summary: summary.into(), ..SubmitReview::new(proposal, revision, verdict) };
         service.call(&reviewer, review).await.expect("a review")
     };
     let review = send_and_review(ledger, Verdict::Comment, "About kestrels.").await;

@@ -172,24 +172,7 @@ async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
     }
     assert_eq!(fixture.send_due_after(2).await, 1, "Bo's own: drafts are told to nobody");
     assert_eq!(fixture.next_email().await.to, "bo@example.org");
-    fixture
-        .server
-        .service
-        .call(
-            &fixture.bo.caller(),
-            SubmitReview {
-                proposal: fixture.proposal,
-                revision: 1,
-                verdict: Verdict::RequestChanges,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
-        .await
-        .unwrap();
+    fixture.server.service.call(&fixture.bo.caller(), SubmitReview::new(fixture.proposal, 1, Verdict::RequestChanges)).await.unwrap();
     assert_eq!(fixture.send_due_after(2).await, 1);
     assert_eq!(headline(&fixture.next_email().await), "bo requests changes.");
 }
@@ -198,24 +181,7 @@ async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
 async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;
-    fixture
-        .server
-        .service
-        .call(
-            &fixture.bo.caller(),
-            SubmitReview {
-                proposal: fixture.proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
-        .await
-        .unwrap();
+    fixture.server.service.call(&fixture.bo.caller(), SubmitReview::new(fixture.proposal, 1, Verdict::Approve)).await.unwrap();
     assert_eq!(fixture.send_due_after(2).await, 1);
     let mail = fixture.next_email().await;
     assert_eq!((mail.to.as_str(), headline(&mail).as_str()), ("ada@example.org", "bo approves."));

@@ -59,16 +59,7 @@ impl Scene {
     }
 
     async fn judge(&self, who: &Caller, revision: i32, verdict: Verdict, summary: &str) -> ReviewId {
-        let review = SubmitReview {
-            proposal: self.proposal,
-            revision,
-            verdict,
-            summary: summary.into(),
-            sent: None,
-            resolve_own: false,
-            disagreement: String::new(),
-            as_point: false,
-        };
+        let review = SubmitReview { summary: summary.into(), ..SubmitReview::new(self.proposal, revision, verdict) };
         self.service.call(who, review).await.unwrap()
     }
 

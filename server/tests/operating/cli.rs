@@ -235,22 +235,7 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
     let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&author, "payments", import).await.expect("a design").proposal;
     service.call(&author, SendForReview::new(proposal, vec![bo.account.into()])).await.expect("revision 1");
-    service
-        .call(
-            &bo.caller(),
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
-        .await
-        .expect("an approval");
+    service.call(&bo.caller(), SubmitReview::new(proposal, 1, Verdict::Approve)).await.expect("an approval");
     service.call(&author, MergeProposal::new(proposal, 1)).await.expect("version 1");
     let token = server.create_token(&ada, team, Scope::Read).await;
     (server, ada, token)

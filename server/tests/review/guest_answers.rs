@@ -48,22 +48,7 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
     let review = Review::start(db).await;
     let (service, rita) = (&review.server.service, review.admit("sign_off", RITA).await);
     assert_eq!([rita.ask("Why twice?").await, rita.answer("request_changes", "Once is enough.").await], [303, 303]);
-    service
-        .call(
-            &review.di.caller(),
-            SubmitReview {
-                proposal: review.proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
-        .await
-        .unwrap();
+    service.call(&review.di.caller(), SubmitReview::new(review.proposal, 1, Verdict::Approve)).await.unwrap();
     service.call(&review.ada.caller(), MergeProposal::new(review.proposal, 1)).await.unwrap();
     assert_eq!(review.server.count_rows("decisions").await, 1);
     assert_eq!(review.shares().await.links[0].answer, "Once is enough.");

@@ -90,22 +90,7 @@ async fn the_same_person_gets_the_account_in_place_of_the_old_subject_and_later_
     let (service, olive) = (&company.server.service, company.olive.caller());
     let gate_after_approving = async || {
         let proposal = ask_for_review(&company, &ada).await;
-        service
-            .call(
-                &Caller { account: ada.account, ..olive.clone() },
-                SubmitReview {
-                    proposal,
-                    revision: 1,
-                    verdict: Verdict::Approve,
-                    summary: String::new(),
-                    sent: None,
-                    resolve_own: false,
-                    disagreement: String::new(),
-                    as_point: false,
-                },
-            )
-            .await
-            .unwrap();
+        service.call(&Caller { account: ada.account, ..olive.clone() }, SubmitReview::new(proposal, 1, Verdict::Approve)).await.unwrap();
         serde_json::to_string(&service.call(&olive, GetGate { proposal }).await.unwrap()).unwrap()
     };
     assert_eq!(arrive(&company, "ada again", true).await.status, 403);

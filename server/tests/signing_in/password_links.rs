@@ -49,22 +49,7 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
         let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
         let proposal = service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
         service.call(&ada.caller(), SendForReview::new(proposal, Vec::new())).await.unwrap();
-        service
-            .call(
-                &bo.caller(),
-                SubmitReview {
-                    proposal,
-                    revision: 1,
-                    verdict: Verdict::Approve,
-                    summary: String::new(),
-                    sent: None,
-                    resolve_own: false,
-                    disagreement: String::new(),
-                    as_point: false,
-                },
-            )
-            .await
-            .unwrap();
+        service.call(&bo.caller(), SubmitReview::new(proposal, 1, Verdict::Approve)).await.unwrap();
         serde_json::to_string(&service.call(&ada.caller(), GetGate { proposal }).await.unwrap()).unwrap()
     };
     let (mark, mail) = ("bo approved after the operator reset their password.", server.mail.as_ref().unwrap());

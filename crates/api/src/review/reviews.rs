@@ -143,3 +143,11 @@ operations! {
     RemoveOverride { proposal: ProposalId, requirement: RequirementName } -> (),
         rpc: "/rpc/reviews/take_back_override", continue_as: true, limit: LongForm;
 }
+
+impl SubmitReview {
+    /// Returns a review that is only a verdict.
+    pub fn new(proposal: ProposalId, revision: i32, verdict: Verdict) -> Self {
+        let (summary, disagreement) = (String::new(), String::new());
+        Self { proposal, revision, verdict, summary, sent: None, resolve_own: false, disagreement, as_point: false }
+    }
+}

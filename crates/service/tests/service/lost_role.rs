@@ -128,8 +128,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     propose_unsent: ProposeUnsent { proposal: scene.proposal, changes: scene.unsent().await }, after scene.merged();
     suggest_unsent: SuggestUnsent { proposal: scene.proposal, changes: scene.unsent().await };
 
-    submit_review: SubmitReview {
-        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false, disagreement: String::new(), as_point: false };
+    submit_review: SubmitReview::new(scene.proposal, 1, Verdict::Approve);
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
     nudge: Nudge { proposal: scene.proposal }, after scene.own_approval();

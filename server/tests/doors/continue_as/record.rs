@@ -29,16 +29,7 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
     let send = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: Vec::new(), answers: None };
     let revision = post_as(&nora.browser, nora.account, &send).await.json();
     scene.comment_as(jonas).await;
-    let review = SubmitReview {
-        proposal,
-        revision,
-        verdict: Verdict::Approve,
-        summary: String::new(),
-        sent: None,
-        resolve_own: true,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let review = SubmitReview { resolve_own: true, ..SubmitReview::new(proposal, revision, Verdict::Approve) };
     post_as(&nora.browser, jonas, &review).await.assert_ok();
     post_as(&nora.browser, jonas, &MergeProposal::new(proposal, revision)).await.assert_ok();
 

@@ -28,22 +28,7 @@ pub async fn add_neighbours(fixture: &Fixture) {
     for text in [SHOP, "# Old cache\n\nIt remembers.\n"] {
         let proposal = import(&fixture.server, &ada, text).await;
         service.call(&ada, SendForReview::new(proposal, vec![reviewer.account.into()])).await.expect("revision 1");
-        service
-            .call(
-                &reviewer.caller(),
-                SubmitReview {
-                    proposal,
-                    revision: 1,
-                    verdict: Verdict::Approve,
-                    summary: String::new(),
-                    sent: None,
-                    resolve_own: false,
-                    disagreement: String::new(),
-                    as_point: false,
-                },
-            )
-            .await
-            .expect("an approval");
+        service.call(&reviewer.caller(), SubmitReview::new(proposal, 1, Verdict::Approve)).await.expect("an approval");
         service.call(&ada, MergeProposal::new(proposal, 1)).await.expect("version 1");
     }
     let step =

@@ -58,10 +58,7 @@ impl Event {
             Self::MovedAway { to } => format!("moved it to {to}"),
             Self::MovedHere { from } => format!("moved it here from {from}"),
             Self::Labelled { labels } => describe_labels(labels),
-            Self::KindSet { kind, title } => match title.as_deref().or_else(|| (*kind)?.built_in_name()) {
-                Some(name) => format!("set its checklist to “{name}”"),
-                None => "removed its checklist".into(),
-            },
+            Self::KindSet { kind, title } => describe_checklist(title.as_deref().or_else(|| (*kind)?.built_in_name())),
             Self::Restricted => "restricted it to its readers".into(),
             Self::Unrestricted => "opened it to the whole team".into(),
             Self::ReaderChanged { name, reads: true, .. } => format!("added {name} as a reader"),
@@ -89,6 +86,10 @@ fn describe_state(state: DesignState, successor: Option<i32>, reason: &str) -> S
     let state = if state == DesignState::Proposed { "draft" } else { state.as_str() };
     let successor = successor.map_or_default(|number| format!(" by D-{number}"));
     format!("marked it as {state}{successor}{}{reason}", if reason.is_empty() { "" } else { ": " })
+}
+
+fn describe_checklist(name: Option<&str>) -> String {
+    name.map_or_else(|| "removed its checklist".to_owned(), |name| format!("set its checklist to “{name}”"))
 }
 
 fn describe_confirmation(next: Option<&str>) -> String {

@@ -126,20 +126,7 @@ impl DesignReplay<'_> {
             Act::Disagree(point, body) => self.disagree(past, by, point, body).await?,
             Act::Resolve(point) => past.handle(by, ResolveThread { thread: self.thread(point)?, resolved: true }).await?,
             Act::Review(verdict, summary) => {
-                past.handle(
-                    by,
-                    SubmitReview {
-                        proposal,
-                        revision,
-                        verdict,
-                        summary: summary.into(),
-                        sent: None,
-                        resolve_own: false,
-                        disagreement: String::new(),
-                        as_point: false,
-                    },
-                )
-                .await?;
+                past.handle(by, SubmitReview { summary: summary.into(), ..SubmitReview::new(proposal, revision, verdict) }).await?;
             }
             Act::PrepareMerge(summary) => self.prepare_merge(past, summary).await?,
             Act::Merge(summary, kept) => {

@@ -42,19 +42,7 @@ async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) 
     world.create_group("security", &["di@example.org"]).await;
     world
         .service
-        .call(
-            &world.bo,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::Comment,
-                summary: "Ask @Cy, @security.".into(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
+        .call(&world.bo, SubmitReview { summary: "Ask @Cy, @security.".into(), ..SubmitReview::new(proposal, 1, Verdict::Comment) })
         .await
         .unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Bo mentioned you in a review: “Ask @Cy, @security.”"]);

@@ -163,16 +163,7 @@ async fn every_order_pages_through_equal_designs_without_a_gap_or_a_repeat(db: P
 async fn a_hit_in_the_summary_of_a_review_names_its_design(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, summary) = (world.sent_proposal().await, "The rollback worries me.".into());
-    let review = SubmitReview {
-        proposal,
-        revision: 1,
-        verdict: Verdict::Comment,
-        summary,
-        sent: None,
-        resolve_own: false,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let review = SubmitReview { summary, ..SubmitReview::new(proposal, 1, Verdict::Comment) };
     world.service.call(&world.cy, review).await.unwrap();
     world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Keys as Vec<u8>".into() }).await.unwrap();
     let filter = DesignFilter { search: "rollback".into(), ..DesignFilter::default() };

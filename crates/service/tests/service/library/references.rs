@@ -172,19 +172,7 @@ async fn references_to_existing_designs_are_linked_in_texts_comments_and_summari
     world.send(proposal).await.unwrap();
     world
         .service
-        .call(
-            &world.bo,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: "As D-1 and D-7.".into(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
+        .call(&world.bo, SubmitReview { summary: "As D-1 and D-7.".into(), ..SubmitReview::new(proposal, 1, Verdict::Approve) })
         .await
         .unwrap();
     assert!(leads(&world.service.call(&world.vi, GetReviewBoard { proposal }).await.unwrap().reviews[0].summary_html));

@@ -168,19 +168,7 @@ async fn a_decision_records_resolved_threads_and_dismissed_reviews(db: PgPool) {
     world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
     let against = world
         .service
-        .call(
-            &world.cy,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::RequestChanges,
-                summary: "Too dear.".into(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
+        .call(&world.cy, SubmitReview { summary: "Too dear.".into(), ..SubmitReview::new(proposal, 1, Verdict::RequestChanges) })
         .await
         .unwrap();
     world.service.call(&world.di, DismissReview { review: against, reason: "It is paid for.".into() }).await.unwrap();

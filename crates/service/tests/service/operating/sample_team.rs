@@ -119,16 +119,7 @@ async fn finish_second_round(world: &World, visitor: &Caller) {
     assert_eq!(drafts.iter().map(|(field, _)| field.clone()).collect::<Vec<_>>(), [format!("merge {proposal}")]);
 
     assert_eq!(conflict_code(world.service.call(visitor, MergeProposal::new(proposal, 2)).await), "gate-not-met");
-    let approval = SubmitReview {
-        proposal,
-        revision: 2,
-        verdict: Verdict::Approve,
-        summary: String::new(),
-        sent: None,
-        resolve_own: true,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let approval = SubmitReview { resolve_own: true, ..SubmitReview::new(proposal, 2, Verdict::Approve) };
     world.service.call(visitor, approval).await.unwrap();
     world.service.call(visitor, MergeProposal::new(proposal, 2)).await.unwrap();
 }

@@ -19,19 +19,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     let not_yet = "Not yet.";
     world
         .service
-        .call(
-            &world.cy,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::RequestChanges,
-                summary: not_yet.into(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
+        .call(&world.cy, SubmitReview { summary: not_yet.into(), ..SubmitReview::new(proposal, 1, Verdict::RequestChanges) })
         .await
         .unwrap();
     world.review(&world.ada, proposal, 1, Verdict::Approve).await.unwrap();

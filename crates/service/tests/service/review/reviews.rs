@@ -202,19 +202,7 @@ async fn a_summary_is_rendered_safely(db: PgPool) {
     let summary = "**Good**, but <script>alert(1)</script><img src=x onerror=alert(1)>";
     world
         .service
-        .call(
-            &world.bo,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::Comment,
-                summary: summary.into(),
-                sent: None,
-                resolve_own: false,
-                disagreement: String::new(),
-                as_point: false,
-            },
-        )
+        .call(&world.bo, SubmitReview { summary: summary.into(), ..SubmitReview::new(proposal, 1, Verdict::Comment) })
         .await
         .unwrap();
     let review = world.service.call(&world.bo, GetReviewBoard { proposal }).await.unwrap().reviews.remove(0);
@@ -230,19 +218,7 @@ async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
     for summary in ["x".repeat(20_001), "a\0b".into()] {
         let answer = world
             .service
-            .call(
-                &world.bo,
-                SubmitReview {
-                    proposal,
-                    revision: 1,
-                    verdict: Verdict::Comment,
-                    summary: summary.clone(),
-                    sent: None,
-                    resolve_own: false,
-                    disagreement: String::new(),
-                    as_point: false,
-                },
-            )
+            .call(&world.bo, SubmitReview { summary: summary.clone(), ..SubmitReview::new(proposal, 1, Verdict::Comment) })
             .await;
         assert_eq!(invalid_field(answer), "summary");
     }

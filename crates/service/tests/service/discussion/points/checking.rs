@@ -74,16 +74,7 @@ async fn an_approval_resolves_exactly_the_points_that_the_page_counted(db: PgPoo
     world.start_thread(&world.bo, proposal, "Ledger", Kind::Praise).await;
     world.start_thread(&world.cy, proposal, "Storage", Kind::Question).await;
     world.suggest(proposal, "One table", "Two tables").await;
-    let review = |verdict| SubmitReview {
-        proposal,
-        revision: 1,
-        verdict,
-        summary: String::new(),
-        sent: None,
-        resolve_own: true,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let review = |verdict| SubmitReview { resolve_own: true, ..SubmitReview::new(proposal, 1, verdict) };
     world.service.call(&world.bo, review(Verdict::Comment)).await.unwrap();
     let disputed = world.start_thread(&world.bo, proposal, "entries", Kind::Question).await;
     answer(&world, &world.bo, disputed, Outcome::NotYet, "Still open.").await.unwrap();

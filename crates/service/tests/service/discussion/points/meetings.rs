@@ -97,16 +97,7 @@ async fn an_approval_leaves_follow_ups_and_parked_points_to_the_decision(db: PgP
     for thread in [followed, parked, agreed] {
         assert_eq!(seen_by(&world, &world.bo, proposal, thread).await.is_resolved_by_approval(), thread == agreed);
     }
-    let approve = SubmitReview {
-        proposal,
-        revision: 1,
-        verdict: Verdict::Approve,
-        summary: String::new(),
-        sent: None,
-        resolve_own: true,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let approve = SubmitReview { resolve_own: true, ..SubmitReview::new(proposal, 1, Verdict::Approve) };
     world.service.call(&world.bo, approve).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 

@@ -93,16 +93,7 @@ async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
     let comment = world.service.call(&world.cy, Reply { id: None, thread, body: "It needs *sharding*, @Bo.".into() }).await.unwrap();
     world.service.call(&world.bo, DraftReply { id: None, thread, body: "Or partitions.".into() }).await.unwrap();
     let summary = "The rollback worries me.".into();
-    let review = SubmitReview {
-        proposal,
-        revision: 1,
-        verdict: Verdict::Comment,
-        summary,
-        sent: None,
-        resolve_own: false,
-        disagreement: String::new(),
-        as_point: false,
-    };
+    let review = SubmitReview { summary, ..SubmitReview::new(proposal, 1, Verdict::Comment) };
     let review = world.service.call(&world.cy, review).await.unwrap();
 
     let row = first(&world, "shard the table").await;
