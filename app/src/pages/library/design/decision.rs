@@ -57,6 +57,7 @@ pub(super) fn DecisionCard(
     let standing = &decisions.standing;
     let file_words = || decisions.imported.as_ref().map(|facts| facts.summary.clone());
     let held = Some(standing.dated_words()).filter(|words| !words.is_empty()).or_else(file_words).unwrap_or_default();
+    let held = Some(lead.credit()).filter(|credit| !credit.is_empty()).map_or_else(|| held.clone(), |credit| format!("{held} ({credit})"));
     let (lead, summary_dialog) = match end_view(&team, number, standing, &held, steps.reinstate) {
         Some(end) => (end, None),
         None => holding_view((&team, number), &decisions, lead, moved, changed),
@@ -196,14 +197,14 @@ fn summary_view(summary: &str) -> AnyView {
 fn amendment_list(team: &str, number: i32, decisions: &Decisions) -> AnyView {
     let (amendments, leads) = (decisions.amendments.clone(), matches!(decisions.lead(), Some(Lead::Amendment(_))));
     let (unfolded, folded) = (RwSignal::new(false), amendments.len().saturating_sub(MAX_UNFOLDED));
-    let item = |(nth, Amendment { version, title, summary, by, at, .. }): (usize, Amendment)| {
+    let item = |(nth, Amendment { version, title, summary, credit, by, at, .. }): (usize, Amendment)| {
         let (is_old, has_words) = (nth >= MAX_UNFOLDED, !summary.is_empty() && (nth > 0 || !leads));
         view! {
             <li hidden=move || is_old && !unfolded.get()>
                 <span class="muted"><Timestamp at/></span>
                 <div>
                     <a href=links::decision(team, number, version)>{spell_out(&title)}</a>
-                    <span class="muted">{format!(" · {}", by.name)}</span>
+                    <span class="muted">{format!(" · {}", by.name)} {has_words.then(|| format!(" · {credit}"))}</span>
                     {has_words.then(|| view! { <p>{spell_out(&summary)}</p> })}
                 </div>
             </li>

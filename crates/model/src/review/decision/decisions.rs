@@ -66,6 +66,16 @@ pub enum Lead<'a> {
     Amendment(&'a Amendment),
 }
 
+impl Lead<'_> {
+    /// Says who wrote its words. Empty without words, or if an import brought them.
+    pub fn credit(self) -> String {
+        match self {
+            Self::First(FirstDecision { credit, .. }) | Self::Amendment(Amendment { credit, .. }) => credit.clone(),
+            Self::Summary(summary) => summary.credit(),
+        }
+    }
+}
+
 /// What holds for a design as of one version, in one person's words. No approval covers those words.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Summary {
