@@ -1,7 +1,7 @@
 //! Plays a generated review through one door. Only the pages can say Not yet, dismiss and override, so every door uses them for that.
 
 use api::reviews::OverrideRequirement;
-use api::threads::{DismissThread, PublishDraft};
+use api::threads::DismissThread;
 use model::decision::{Fate, ThreadOutcome};
 use model::gate::RequirementName;
 use model::ids::ThreadId;
@@ -89,12 +89,12 @@ async fn answer(review: &Review<'_>, nth: usize, story: Story, thread: ThreadId)
 async fn check(review: &Review<'_>, story: Story, starter: Who, thread: ThreadId, random: &mut StdRng) {
     let team = review.team;
     match story {
-        Story::DeclinedOnThePage if team.door != Door::Pages => team.page(Who::Mira, PublishDraft { thread }).await,
+        Story::DeclinedOnThePage if team.door != Door::Pages => review.post_draft(Who::Mira, thread).await,
         Story::BlockingAndFixed => review.resolve(starter, thread).await,
         Story::Disagreed => review.answer(team.door, starter, thread, Some(Outcome::Disagree), "It will not last.").await,
         Story::NotYet => {
             review.answer(Door::Pages, starter, thread, Some(Outcome::NotYet), "It still fails.").await;
-            team.page(starter, PublishDraft { thread }).await;
+            review.post_draft(starter, thread).await;
         }
         Story::Dismissed => team.page(Who::Di, DismissThread { thread, revision: 2, reason: "We ship on Monday.".into() }).await,
         Story::Fixed | Story::DoneWithoutChange | Story::Declined | Story::Replied | Story::Nit | Story::Accepted | Story::Rejected => {

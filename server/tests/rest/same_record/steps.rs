@@ -3,7 +3,7 @@
 use api::proposals::{GetMergeChoices, MergeProposal, SendForReview};
 use api::reviews::{SubmitReview, WithdrawReview};
 use api::suggestions::{AcceptSuggestion, RejectSuggestion, SuggestReplacement};
-use api::threads::{AnswerPoint, ListThreads, Reply, ResolveThread, StartThread};
+use api::threads::{AnswerPoint, ListThreads, PublishDraft, Reply, ResolveThread, StartThread};
 use model::decision::ThreadOutcome;
 use model::ids::{ProposalId, ReviewId, ThreadId};
 use model::request::Party;
@@ -96,6 +96,13 @@ impl Review<'_> {
             }
             (Door::Mcp, _) => drop(team.tool(who, "answer", json!({ "thread": thread, "body": body, "outcome": outcome })).await),
         }
+    }
+
+    /// Posts an answer that was written on the page.
+    pub async fn post_draft(&self, who: Who, thread: ThreadId) {
+        let threads = self.team.page(who, ListThreads { proposal: self.proposal }).await;
+        let draft = threads.iter().find(|one| one.id == thread).unwrap().drafted_answer().unwrap();
+        self.team.page(who, PublishDraft { thread: ThreadId(draft.id.0) }).await;
     }
 
     pub async fn accept(&self, thread: ThreadId) {

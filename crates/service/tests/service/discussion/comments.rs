@@ -126,7 +126,7 @@ async fn a_reaction_is_broadcast_to_open_pages(db: PgPool) {
 async fn reactions_are_still_allowed_after_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
+    world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     let comment = first_comment(&world, &world.bo, proposal).await.id;
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();

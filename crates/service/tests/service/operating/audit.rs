@@ -178,7 +178,7 @@ async fn a_decision_records_resolved_threads_and_dismissed_reviews(db: PgPool) {
     let settled = &decision.settled[0];
     assert_eq!(
         (decision.settled.len(), settled.by.name.as_str(), settled.resolver.name.as_str(), settled.quote.as_str()),
-        (1, "Bo", "Bo", "twice")
+        (1, "Bo", "Ada", "twice")
     );
     assert_eq!((settled.last.by.name.as_str(), settled.last.body.as_str()), ("Ada", "So that one of them survives."));
     let dissent: Vec<_> =

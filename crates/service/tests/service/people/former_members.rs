@@ -81,7 +81,7 @@ async fn decisions_keep_their_votes_and_lose_their_names(db: PgPool) {
     let proposal = world.approved_proposal().await;
     world.review(&world.cy, proposal, 1, Verdict::Comment).await.unwrap();
     world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
-    world.start_thread(&world.cy, proposal, "entries", Kind::Nit).await;
+    world.start_thread(&world.cy, proposal, "entries", Kind::Question).await;
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     delete_account(&world, &world.bo).await;
     delete_account(&world, &world.ada).await;

@@ -102,7 +102,8 @@ async fn an_admin_dismisses_one_comment_with_a_reason_that_the_card_and_the_reco
     assert_eq!(audited.await.unwrap(), 1);
 
     dismiss(world, other, 1, "That is D-2.").await.unwrap();
-    service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    let outcomes = vec![ThreadOutcome::risk(thread, String::new())];
+    service.call(&world.ada, MergeProposal { outcomes, ..MergeProposal::new(proposal, 1) }).await.unwrap();
     sqlx::query("delete from accounts where id = $1").bind(world.cy.account.0).execute(&world.db).await.unwrap();
     let kept = requirement(service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().gate);
     let dismissed: Vec<_> = kept
@@ -113,7 +114,7 @@ async fn an_admin_dismisses_one_comment_with_a_reason_that_the_card_and_the_reco
     let admin = Some(world.di.account);
     assert_eq!(dismissed, [(thread, "Bo", admin, "Bo is away."), (other, "former member", admin, "That is D-2.")]);
     assert_eq!(kept.state, RequirementStatus::Overridden);
-    // It is a risk now, and no longer on a gate.
+    // The merge made it a risk, so it is open but no longer on a gate.
     service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
 }
 

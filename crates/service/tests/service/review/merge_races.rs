@@ -84,7 +84,7 @@ async fn a_review_that_commits_while_a_merge_waits_counts(db: PgPool) {
 async fn reviews_and_thread_changes_that_wait_for_a_merge_do_not_affect_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     // The merge has locked the design and blocks on the document's row.
     let mut tx = world.db.begin().await.unwrap();
     sqlx::query("select id from documents where id = $1 for update").bind(proposal.0).execute(&mut *tx).await.unwrap();
@@ -108,7 +108,7 @@ async fn reviews_and_thread_changes_that_wait_for_a_merge_do_not_affect_it(db: P
     assert_eq!(conflict_code(voting.await.unwrap()), "not-open");
     blocking.await.unwrap().unwrap();
     let risks: serde_json::Value = sqlx::query_scalar("select risks from decisions").fetch_one(&world.db).await.unwrap();
-    assert_eq!(risks[0]["kind"], "nit", "the record says what was open at the merge, not what it became afterwards");
+    assert_eq!(risks[0]["kind"], "question", "the record says what was open at the merge, not what it became afterwards");
 }
 
 #[testkit::test]

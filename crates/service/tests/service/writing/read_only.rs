@@ -30,7 +30,7 @@ struct PopulatedProposal {
 
 async fn populate(world: &World) -> PopulatedProposal {
     let proposal = world.sent_proposal().await;
-    let open = world.start_thread(&world.bo, proposal, "One table", Kind::Nit).await;
+    let open = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     let resolved = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
     world.service.call(&world.ada, ResolveThread { thread: resolved, resolved: true }).await.unwrap();
     let comment = world.service.call(&world.bo, Reply { id: None, thread: resolved, body: "Thanks.".into() }).await.unwrap();

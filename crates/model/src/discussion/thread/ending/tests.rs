@@ -63,7 +63,7 @@ fn an_answered_point_ends_alike_whether_or_not_somebody_resolves_it() {
         (suggestion(SuggestionState::Open, &[Some(Done)]), "Mira answered Done: 1"),
         (suggestion(SuggestionState::Rejected, &[Some(Done)]), "Mira answered Done: 1"),
         (suggestion(SuggestionState::Rejected, &[None]), "Mira kept this: 1"),
-        (suggestion(SuggestionState::Rejected, &[Some(Done), Some(NotYet)]), "Mira kept this: "),
+        (PointFacts { is_answered: true, ..suggestion(SuggestionState::Rejected, &[Some(Done), Some(NotYet)]) }, "Mira kept this: "),
         (suggestion(SuggestionState::Withdrawn, &[]), "Fay withdrew a suggestion: "),
     ] {
         let open = facts.conclude();

@@ -11,7 +11,7 @@ use model::decision::Fate;
 use model::error::AppError;
 use model::ids::ThreadId;
 use model::review::Verdict;
-use model::thread::{Kind, Outcome};
+use model::thread::{Ending, Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, conflict_code, invalid_field};
 use time::macros::date;
@@ -76,9 +76,10 @@ async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 
     let decision = world.service.call(&world.vi, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap();
-    assert_eq!(decision.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Why? · Settled: We can afford it."]);
+    assert_eq!(decision.risks, []);
     assert_eq!((decision.follow_ups[0].words.as_str(), decision.follow_ups[0].due.as_str()), ("Measure it.", "2099-06-12"));
     let record = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
+    assert_eq!(record.settled.iter().map(|one| (one.thread, one.ending)).collect::<Vec<_>>(), [(agreed, Some(Ending::Agreed))]);
     let said = record.exchanges.iter().find(|exchange| exchange.thread == agreed).unwrap();
     assert_eq!(said.replies[0].body, "Settled: We can afford it.");
 }
