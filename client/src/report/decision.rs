@@ -175,11 +175,13 @@ fn since_then(design: i32, version: i32, today: &StandingItem) -> Option<String>
 }
 
 pub fn merge(design: i32, record: &DecisionRecord) -> String {
-    let DecisionRecord { version, title, proposal, imported, by, at, standing, .. } = record;
+    let DecisionRecord { version, title, proposal, imported, authors, by, at, standing, .. } = record;
+    let authors: Vec<String> = authors.iter().filter(|_| imported.is_none()).map(person).collect();
     let how = if imported.is_some() { "imported it".into() } else { format!("merged P-{proposal}") };
     let top = [
         since_then(design, *version, standing),
         Some(format!("D-{design}@v{version} “{title}”: {} {how} on {}.", person(by), at.date())),
+        (!authors.is_empty()).then(|| format!("Its text was written by {}.", authors.join("; "))),
         wording::summary_of(record).map(|summary| Detail::Full.entry(&summary)),
     ];
     let sections = wording::sections(record).into_iter().map(|(heading, entries)| Detail::Full.entries(heading, entries));

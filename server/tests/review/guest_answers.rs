@@ -1,5 +1,6 @@
 //! A guest's questions and answer, and what they mean for the team.
 
+use api::designs::GetDecision;
 use api::home::GetHome;
 use api::proposals::MergeProposal;
 use api::reviews::{GetGate, SubmitReview};
@@ -52,6 +53,12 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
     service.call(&review.ada.caller(), MergeProposal::new(review.proposal, 1)).await.unwrap();
     assert_eq!(review.server.count_rows("decisions").await, 1);
     assert_eq!(review.shares().await.links[0].answer, "Once is enough.");
+    let decision = service.call(&review.ada.caller(), GetDecision { team: "payments".into(), number: 1, version: 1 }).await.unwrap();
+    let record = serde_json::to_string(&api::designs::record::DecisionRecord::from(decision.clone())).unwrap();
+    let file = archive::export::decision(decision, "ledger.md");
+    let verdict = "- Rita Ray had requested changes on revision 1 (did not count: they answered as a guest): Once is enough.\n";
+    assert!(file.contains(verdict) && !file.contains(RITA.1), "{file}");
+    assert!(record.contains("Once is enough.") && !record.contains(RITA.1), "{record}");
     assert_eq!(rita.post(&[("action", "ask"), ("section", "1"), ("body", "Which table?")]).await.status, 303);
     assert!(rita.page().await.text.contains("On “Storage”"));
 }

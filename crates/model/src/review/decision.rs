@@ -93,6 +93,8 @@ pub struct Decision {
     pub newest: i32,
     /// Every vote on every revision.
     pub votes: Vec<Vote>,
+    /// The verdicts of guests, also those from after the merge. They have only a name, and never count.
+    pub guest_votes: Vec<Vote>,
     /// The gate at the time of the merge.
     pub gate: Gate,
     pub practices: Vec<QuestionStatus>,

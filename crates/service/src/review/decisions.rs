@@ -28,6 +28,7 @@ mod correct;
 mod declined;
 pub(crate) mod disagreements;
 pub(crate) mod follow_ups;
+mod guests;
 pub(super) mod risks;
 mod standing;
 pub(super) mod summary;
@@ -124,6 +125,7 @@ impl Service {
             newest: standing.version,
             standing,
             votes: row.votes,
+            guest_votes: self.list_guest_votes(design, row.proposal).await?,
             gate: Gate { requirements: row.gate },
             practices: row.practices,
             risks: row.risks,

@@ -58,7 +58,9 @@ fn retirement(risk: &Risk) -> Option<AnyView> {
 }
 
 fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Decision) -> AnyView {
-    let Decision { assignees, exchanges, accepted_risks, .. } = decision;
+    let Decision { assignees, exchanges, accepted_risks, follow_ups, .. } = decision;
+    let answer = follow_ups.iter().find(|one| one.thread == open.thread).and_then(|one| one.answer.as_ref());
+    let answer = answer.map(|answer| view! { <p class="last-word">{spell_out(&format!("Answered later by {}", answer.signed()))}</p> });
     let retired = accepted_risks.iter().find(|risk| risk.thread == Some(open.thread)).and_then(retirement);
     let first = exchanges.iter().find(|exchange| exchange.thread == open.thread).map(|exchange| &exchange.first.body);
     let words = outcome.and_then(|outcome| match (outcome.words.as_str(), outcome.fate) {
@@ -81,6 +83,7 @@ fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Deci
             {suggestion_or_quote(&open.quote, &open.edits)}
             {exchange_of(open.thread, exchanges)}
             {retired}
+            {answer}
         </li>
     }
     .into_any()

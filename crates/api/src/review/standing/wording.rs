@@ -5,10 +5,13 @@
 use model::account::Person;
 use model::decision::say_awaited;
 use model::ids::AccountId;
+use model::practice::AnswerChoice;
+use model::sentence::list_names;
 
 use super::answers::{CorrectionItem, RetirementItem, RiskItem, SummaryItem};
 use super::dissent::{DeclinedItem, DisagreementItem, OverrideItem};
 use crate::designs::record::{DecisionRecord, FollowUpItem, OpenThread, VoteItem};
+use crate::practices::answers::{AnswerItem, QuestionItem};
 use crate::rest::PersonRef;
 use crate::reviews::answers::OverrideState;
 
@@ -40,16 +43,19 @@ pub fn sections(record: &DecisionRecord) -> Vec<(&'static str, Vec<Entry>)> {
         let threads = risks.iter().filter_map(|risk| risk.thread).chain(follow_ups.iter().map(|follow_up| follow_up.thread));
         threads.chain(record.declined.iter().map(|point| point.thread)).any(|thread| thread == open.thread)
     };
-    let all: [(&str, Vec<Entry>); 9] = [
+    let all: [(&str, Vec<Entry>); 12] = [
         ("What holds after this amendment", current_summary.iter().map(|one| later_summary("As of", one)).collect()),
         ("Corrections", corrections.iter().map(correction).collect()),
+        ("The proposal", proposal(record)),
         ("Disagreements", disagreements.iter().map(disagreement).collect()),
         ("Overrides", overrides.iter().map(overridden).collect()),
         ("Reviews, oldest first", votes.iter().map(vote).chain(awaited(&record.awaited)).collect()),
+        ("Guests", record.guest_votes.iter().map(vote).collect()),
         ("Declined points", record.declined.iter().map(declined).collect()),
         ("Risks", risks.iter().map(risk).collect()),
         ("Follow-ups", follow_ups.iter().map(follow_up).collect()),
         ("Other threads that were open", open_threads.iter().filter(|open| !is_listed(open)).map(open_thread).collect()),
+        ("Checklist at the merge", record.checklist.iter().map(question).collect()),
     ];
     all.into_iter().filter(|(_, entries)| !entries.is_empty()).collect()
 }
@@ -113,6 +119,24 @@ fn vote(VoteItem { by, revision, verdict, summary, caveat, dismissal_reason, car
         None => format!("{by} {verb} revision {revision}{carried}"),
     };
     Entry::new(lead, summary).with(dismissal_reason.as_ref().map(|reason| Entry::new("The reason for dismissing it", reason)))
+}
+
+/// Without a summary, the reason already stands in its place.
+fn proposal(DecisionRecord { summary, why, suggesters, .. }: &DecisionRecord) -> Vec<Entry> {
+    let suggesters: Vec<Person> = suggesters.iter().map(person).collect();
+    let reason = (summary.is_some() && !why.is_empty()).then(|| Entry::new("Its reason", why));
+    let credit = (!suggesters.is_empty()).then(|| Entry::new(format!("With suggestions by {}", list_names(&suggesters)), ""));
+    reason.into_iter().chain(credit).collect()
+}
+
+fn question(QuestionItem { asks, answer, model, contradicted, answers, .. }: &QuestionItem) -> Entry {
+    let title = |choice: &str| choice.parse().map_or("Answered", AnswerChoice::title);
+    let given = |AnswerItem { by, choice, reason, evidence, at }: &AnswerItem| {
+        let evidence = (!evidence.is_empty()).then(|| Entry::new("Its evidence", evidence));
+        Entry::new(format!("{} according to {} on {}", title(choice), by.name, at.date()), reason).with(evidence)
+    };
+    let state = if *contradicted { "Contradicted" } else { answer.as_deref().map_or("Not answered", title) };
+    Entry::new(state, asks).with((!model.is_empty()).then(|| Entry::new("From the architecture", model))).with(answers.iter().map(given))
 }
 
 fn declined(DeclinedItem { raised_by, comment, declined_by, answer, .. }: &DeclinedItem) -> Entry {

@@ -82,6 +82,15 @@ async fn high_risk_questions_need_good_answers_which_the_next_proposal_inherits(
     let kept = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().practices;
     let given: Vec<&str> = kept[0].answers.iter().map(|answer| answer.by.name.as_str()).collect();
     assert_eq!((kept.len(), given), (11, vec!["Cy", "Ada"]), "the last one first");
+    let file = super::standing::record::exported(&world).await;
+    for part in [
+        "\n- Not applicable: ",
+        "\n  - Not applicable according to Cy on ",
+        ": Looked at.\n    - Its evidence: ledger\n",
+        "\n- Not answered: ",
+    ] {
+        assert!(file.contains(part), "{part} is not in {file}");
+    }
 
     let (next, _) = world
         .service

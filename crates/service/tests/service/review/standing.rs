@@ -24,7 +24,7 @@ mod corrections;
 mod ending;
 mod exports;
 mod lives;
-mod record;
+pub(super) mod record;
 mod reminders;
 mod summaries;
 

@@ -1,5 +1,6 @@
 //! What stays open at a merge: tasks that become follow-ups, their answers, and the re-check date.
 
+use api::archives::ExportFiles;
 use api::designs::{CreateProposal, GetDecision, GetHistory};
 use api::home::GetHome;
 use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
@@ -12,6 +13,8 @@ use model::review::Verdict;
 use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, conflict_code, invalid_field};
+
+use super::standing::record::exported;
 
 const AUDITORS: &str = "Is 14 days enough for the auditors?";
 const TEXT: &str = "# Jobs 🧾\n\n## Open\n\n- [ ] Is **14 days** enough for the auditors?\n- [x] Ask Fay\n- [ ]\n\n\
@@ -53,6 +56,11 @@ async fn card(world: &World) -> Decisions {
 async fn is_on_bos_home(world: &World) -> bool {
     let home = world.service.call(&world.bo, GetHome { all_teams: false, rows: 0 }).await.unwrap();
     home.rows.iter().any(|row| row.sentence.contains("Your follow-up"))
+}
+
+async fn exported_discussion(world: &World) -> String {
+    let page = ExportFiles { team: SLUG.into(), design: Some(1), after: Some("discussions-1".into()) };
+    world.service.call(&world.vi, page).await.unwrap().items.remove(0).text.unwrap()
 }
 
 async fn answer_shown(world: &World) -> Option<String> {
@@ -116,6 +124,10 @@ async fn an_answer_finishes_a_follow_up_and_leaves_the_text_as_it_is(db: PgPool)
     assert_eq!(passage.mark.answer.map(|answer| answer.signed()), answer_shown(&world).await);
     let ending = passage.entries[0].thread.clone().unwrap().ending.unwrap();
     assert_eq!((ending.label.as_str(), ending.words.as_str()), ("Answered by Bo", "Yes, Compliance asks for seven."));
+    let (record, discussion) = (exported(&world).await, exported_discussion(&world).await);
+    let follow_up = format!("- Bo, by 2099-01-20, done: {AUDITORS}\n  - Answered by Bo: Yes, Compliance asks for seven.\n");
+    assert!(record.contains(&follow_up), "{record}");
+    assert!(discussion.contains("enough for the auditors?") && discussion.contains(" asks for seven.\n"), "{discussion}");
 
     world.service.call(&world.bo, ResolveThread { thread, resolved: false }).await.unwrap();
     assert_eq!(answer_shown(&world).await, None);

@@ -9,6 +9,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use super::FollowUpItem;
+use crate::practices::answers::QuestionItem;
 use crate::rest::{PersonRef, ToSchema, all, enums, word};
 use crate::reviews::answers::GateState;
 use crate::standing::answers::{CorrectionItem, RiskItem, SummaryItem, with_corrector};
@@ -42,14 +43,20 @@ pub struct DecisionRecord {
     /// The file and its commit, if an import accepted the text and no review did.
     pub imported: Option<String>,
     pub authors: Vec<PersonRef>,
+    /// The people whose suggestions were accepted.
+    pub suggesters: Vec<PersonRef>,
     /// Every vote on every revision, oldest first.
     pub votes: Vec<VoteItem>,
+    /// The verdicts of guests, oldest first. They never count, and their `by` has only a name.
+    pub guest_votes: Vec<VoteItem>,
     /// The asked reviewers whose verdict the merge did not wait for.
     pub awaited: Vec<PersonRef>,
     /// The gate at the merge.
     pub gate: GateState,
     /// What admins took off that gate.
     pub overrides: Vec<OverrideItem>,
+    /// The checklist's questions, with their answers at the merge.
+    pub checklist: Vec<QuestionItem>,
     /// The disagreements that it kept, retired ones too.
     pub disagreements: Vec<DisagreementItem>,
     /// The points that an author declined.
@@ -76,6 +83,7 @@ impl From<Decision> for DecisionRecord {
             credit: with_corrector(&decision.credit, &corrections, decision.version, words),
             open_threads: decision.risks.iter().map(|thread| OpenThread::new(thread, &decision)).collect(),
             votes: decision.votes.iter().map(|vote| VoteItem::new(vote, &decision.authors)).collect(),
+            guest_votes: decision.guest_votes.iter().map(|vote| VoteItem::of_guest(vote, decision.at)).collect(),
             overrides: all(waivers(&decision.gate.requirements)),
             current_summary: decision.current_summary.map(|summary| SummaryItem::new(summary, &corrections)),
             imported: decision.imported.as_ref().map(Origin::place),
@@ -91,8 +99,10 @@ impl From<Decision> for DecisionRecord {
             pictures: decision.pictures,
             pictures_hash: decision.pictures_hash,
             authors: all(decision.authors),
+            suggesters: all(decision.suggesters),
             awaited: all(decision.awaited),
             gate: decision.gate.into(),
+            checklist: all(decision.practices),
             disagreements: all(decision.disagreements),
             declined: all(decision.declined),
             risks: all(decision.accepted_risks),
@@ -146,6 +156,11 @@ impl VoteItem {
             carried_from: vote.carried_from,
             at: vote.at,
         }
+    }
+
+    fn of_guest(vote: &Vote, merged: OffsetDateTime) -> Self {
+        let when = if vote.at > merged { " after the merge" } else { "" };
+        Self { caveat: Some(format!("did not count: they answered as a guest{when}")), ..Self::new(vote, &[]) }
     }
 }
 

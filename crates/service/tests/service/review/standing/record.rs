@@ -19,7 +19,7 @@ use testkit::world::{SLUG, World};
 
 use super::{amend, merge, retire, standing};
 
-async fn exported(world: &World) -> String {
+pub async fn exported(world: &World) -> String {
     let files = world.service.call(&world.vi, ExportFiles { team: SLUG.into(), design: Some(1), after: None }).await.unwrap().items;
     files.into_iter().find(|file| file.path == "quorum/D-1-v1.md").and_then(|file| file.text).unwrap()
 }
