@@ -20,7 +20,7 @@ pub(crate) use schemas::{ToSchema, enums};
 /// How much this build's REST API offers. The client refuses a server with a lower level, and has no other way to tell an old one.
 ///
 /// Raise it when the client begins to need an endpoint, a parameter or a field of an answer that the last release lacks.
-pub const LEVEL: u16 = 1;
+pub const LEVEL: u16 = 2;
 
 /// The response header that has the [`LEVEL`].
 pub const LEVEL_HEADER: &str = "quorum-api-level";
