@@ -139,6 +139,8 @@ pub struct SearchResult {
     /// The second line. A design has its decision, or else the matching passage after its heading. A comment has the words that it is
     /// on. Empty if there are none.
     pub detail_html: String,
+    /// "Jonas disagreed.", on a design's row. It stands apart, so that a long second line is cut before it is.
+    pub disagreed: Option<String>,
     /// The design's decision as plain text on one line, if it has one.
     pub decision: Option<String>,
     /// The words of the query, as typed, that the design or comment lacks.

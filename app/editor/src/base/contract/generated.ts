@@ -1372,6 +1372,8 @@ export type SearchResult = {
    * on. Empty if there are none.
    */
   detail_html: string;
+  /** "Jonas disagreed.", on a design's row. It stands apart, so that a long second line is cut before it is. */
+  disagreed: string | null;
   /** The design's decision as plain text on one line, if it has one. */
   decision: string | null;
   /** The words of the query, as typed, that the design or comment lacks. */

@@ -45,6 +45,8 @@ export interface Found {
   title: Segment[];
   /** The decision, the passage, or what a comment is on. */
   line: Segment[];
+  /** "Jonas disagreed." */
+  disagreed?: string | null;
   /** The query's words that it lacks. */
   missing: string[];
   /** The author of a comment or of an imported design. */

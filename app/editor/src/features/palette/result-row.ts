@@ -8,15 +8,16 @@ export function renderResult({ before, detail, design, found }: PaletteItem, tit
   name.appendChild(createEl("span", "found-title")).append(...(found ? renderSegments(found.title) : title));
   name.append(" ", createEl("span", "found-from", [before, found?.by, detail].filter(Boolean).join(" · ")));
   const parts: HTMLElement[] = [name];
-  if (found && found.line.length + found.missing.length > 0) parts.push(renderLine(found));
+  if (found && (found.line.length + found.missing.length > 0 || found.disagreed)) parts.push(renderLine(found));
   if (design?.status) parts.push(createEl("span", `badge dotted ${design.status.tone}`, design.status.label));
   if (design) parts.push(createEl("span", "found-date", String(design.year ?? "")));
   return parts.flatMap((part, index) => (index === 0 ? [part] : [" ", part]));
 }
 
-function renderLine({ line, missing }: Found): HTMLElement {
+function renderLine({ line, disagreed, missing }: Found): HTMLElement {
   const element = createEl("span", "found-line");
   element.appendChild(createEl("span", "snippet")).append(...renderSegments(line));
+  if (disagreed) element.append(" ", createEl("span", "found-note", disagreed));
   if (missing.length === 0) return element;
   const words = createEl("span", "found-missing");
   words.append(...missing.flatMap((word, index) => [index === 0 ? "Missing: " : ", ", createEl("s", "", word)]));

@@ -37,11 +37,11 @@ function yearOf({ imported }: DesignSummary, at: string): number | null {
 }
 
 export function resultItem(result: SearchResult, teams: readonly Team[]): PaletteItem {
-  const { comment, link, missing } = result;
+  const { comment, link, disagreed, missing } = result;
   const item = { ...designItem(result.design, result.team, teams, result.at), href: link, run: (): void => navigate(link) };
   const [title, line] = [parseMarks(result.title_html), parseMarks(result.detail_html)];
   const { imported } = result.design;
-  if (!comment) return { ...item, found: { title, line, missing, ...(imported ? { by: byline(imported) } : {}) } };
+  if (!comment) return { ...item, found: { title, line, disagreed, missing, ...(imported ? { by: byline(imported) } : {}) } };
   const place = commentLine(comment.is_review, line, result.design.title);
   return {
     ...item,

@@ -59,11 +59,11 @@ impl RowWriter<'_> {
     }
 
     pub fn result(&self, result: SearchResult, line: &DesignLine) -> ListedRow {
-        let SearchResult { design, comment, title_html, detail_html, missing, link, at, .. } = result;
+        let SearchResult { design, comment, title_html, detail_html, disagreed, missing, link, at, .. } = result;
         let missing = (!missing.is_empty()).then_some(RowNote::Missing(missing));
         let row = ListedRow { link, ..self.plain(&design, line, at) };
         let Some(comment) = comment else {
-            let notes = missing.into_iter().collect();
+            let notes = disagreed.map(RowNote::Plain).into_iter().chain(missing).collect();
             return ListedRow { title: Words::Marked(title_html), line: Words::Marked(detail_html), notes, ..row };
         };
         let mut title = String::new();

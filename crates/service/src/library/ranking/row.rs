@@ -40,6 +40,7 @@ impl RowWriter<'_> {
             link: design_address(team, design.number),
             at: decided_at(line).unwrap_or(design.changed),
             today: words_of_today(&design.standing),
+            disagreed: design.standing.say_disagreed().filter(|_| matches!(reading.subject, Subject::Design { .. })),
             design,
             comment: None,
             title_html: String::new(),
@@ -72,9 +73,6 @@ impl RowWriter<'_> {
                 row.comment = Some(FoundComment { by: remark.by.clone(), is_review: remark.thread.is_none() });
                 row.design.hits.push(hit);
             }
-        }
-        if let (None, Some(disagreed)) = (&row.comment, row.design.standing.say_disagreed()) {
-            render::escape::content(&mut row.detail_html, &format!(" {disagreed}"));
         }
         row
     }

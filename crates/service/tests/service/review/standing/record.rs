@@ -7,6 +7,7 @@ use api::designs::{GetDecision, ListActiveDesigns};
 use api::hand_over::ErasePerson;
 use api::proposals::MergeProposal;
 use api::reviews::{OverrideRequirement, WithdrawReview};
+use api::search::SearchTeams;
 use api::threads::PostReply;
 use model::account::Caller;
 use model::decision::{Fate, ThreadOutcome};
@@ -99,6 +100,10 @@ async fn a_disagreement_outlasts_an_amendment_and_its_writer_until_it_is_retired
     let parts =
         ["- Cy disagreed (version 1, P-1): We double every year.\n", "- Cy raised: ", "  - Ada declined it: It used 9% of the disk.\n"];
     assert_has(&exported(&world).await, &parts);
+    let search = SearchTeams { teams: vec![SLUG.into()], query: "batch".into(), exact: true };
+    let found = world.service.call(&world.vi, search).await.unwrap().items;
+    let row = found.iter().find(|row| row.comment.is_none()).unwrap();
+    assert!(row.disagreed == named("Cy") && !row.detail_html.contains("disagreed"), "{row:?}");
     let home = world.service.call(&world.vi, api::home::GetHome { all_teams: false, rows: 0 }).await.unwrap();
     assert!(home.rows.iter().any(|row| row.sentence.ends_with(" Cy disagreed.")), "{:?}", home.rows);
 
