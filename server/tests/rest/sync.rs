@@ -138,7 +138,9 @@ async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
         )
     };
     assert_eq!(repository.git(&["log", "-3", "--format=%(trailers)"]), ["D-2@v1", "D-1@v3", "D-1@v2"].map(trailers).concat());
-    assert!(repository.git(&["log", "-1", "--format=%b"]).starts_with("Decided in P-1. Summary by ada: We cache.\n"));
+    assert!(
+        repository.git(&["log", "-1", "--format=%b"]).starts_with("Decided in P-1. The summary, which no approval covers: We cache.\n")
+    );
     assert_eq!(repository.git(&["log", "-3", "--format=%s"]), "D-2: New cache\nD-1: Replace flow.png\nD-1: A change\n");
     assert_eq!(repository.git(&["status", "--porcelain"]), "A  unrelated.txt\n");
     assert_eq!(repository.sync(0).await, QUIET);

@@ -139,12 +139,9 @@ impl Run<'_> {
         // On one line, nobody's words can pass for a trailer.
         let line = |words: &str| words.split_whitespace().collect::<Vec<_>>().join(" ");
         let (design, version) = (place.design, accepted.version);
-        let summary = record.summary.as_deref().map(|summary| {
-            let correction = record.corrections.iter().find(|correction| correction.words == summary);
-            let credit =
-                correction.map_or_else(|| format!("by {}", record.by.name), |correction| format!("corrected by {}", correction.by));
-            format!("Decided in P-{}. Summary {}: {}\n\n", record.proposal, line(&credit), line(summary))
-        });
+        // A repository has other readers and keeps a name for good, so only the linked record names the summary's writer.
+        let lead = format!("Decided in P-{}. The summary, which no approval covers:", record.proposal);
+        let summary = record.summary.as_deref().map(|summary| format!("{lead} {}\n\n", line(summary)));
         let mut message = format!("D-{design}: {}\n\n{}Design: D-{design}@v{version}\n", line(&title), summary.unwrap_or_default());
         let _ = writeln!(message, "Decision: {}{}/decisions/{version}", self.sender.api.server, place.path());
         for vote in record.votes.iter().filter(|vote| vote.counted && vote.verdict == "approve") {
