@@ -9,6 +9,7 @@ mod retire_dialog;
 mod risks;
 mod summary;
 
+use api::standing::answers::with_corrector;
 use leptos::prelude::*;
 use model::account::Person;
 use model::decision::{Amendment, Decisions, FirstDecision, Lead, Refusal, corrections_of, say_awaited};
@@ -57,12 +58,13 @@ pub(super) fn DecisionCard(
     let standing = &decisions.standing;
     let file_words = || decisions.imported.as_ref().map(|facts| facts.summary.clone());
     let held = Some(standing.dated_words()).filter(|words| !words.is_empty()).or_else(file_words).unwrap_or_default();
-    let held = Some(lead.credit()).filter(|credit| !credit.is_empty()).map_or_else(|| held.clone(), |credit| format!("{held} ({credit})"));
+    let (version, earlier) = (standing.version, standing.words.as_ref().map_or_default(|words| words.text.clone()));
+    let credit = with_corrector(&lead.credit(), &decisions.corrections, version, &earlier);
+    let held = if credit.is_empty() { held } else { format!("{held} ({credit})") };
     let (lead, summary_dialog) = match end_view(&team, number, standing, &held, steps.reinstate) {
         Some(end) => (end, None),
         None => holding_view((&team, number), &decisions, lead, moved, changed),
     };
-    let (version, earlier) = (standing.version, standing.words.as_ref().map_or_default(|words| words.text.clone()));
     let correction_dialog = steps.correct.map(|open| view! { <CorrectionDialog open team=team.clone() number version earlier changed/> });
     let progress = (built_line(standing, steps), recheck_line(standing, facts), recheck_question(standing, steps, proposing));
     let amendments = (!decisions.amendments.is_empty()).then(|| amendment_list(&team, number, &decisions));
@@ -199,6 +201,7 @@ fn amendment_list(team: &str, number: i32, decisions: &Decisions) -> AnyView {
     let (unfolded, folded) = (RwSignal::new(false), amendments.len().saturating_sub(MAX_UNFOLDED));
     let item = |(nth, Amendment { version, title, summary, credit, by, at, .. }): (usize, Amendment)| {
         let (is_old, has_words) = (nth >= MAX_UNFOLDED, !summary.is_empty() && (nth > 0 || !leads));
+        let credit = with_corrector(&credit, &decisions.corrections, version, &summary);
         view! {
             <li hidden=move || is_old && !unfolded.get()>
                 <span class="muted"><Timestamp at/></span>

@@ -106,7 +106,7 @@ fn names(people: Vec<Person>) -> Vec<String> {
 }
 
 /// Adds who last corrected the words, if anybody did. `corrections` are oldest first.
-pub(crate) fn with_corrector(credit: &str, corrections: &[Correction], version: i32, words: &str) -> String {
+pub fn with_corrector(credit: &str, corrections: &[Correction], version: i32, words: &str) -> String {
     match corrections_of(corrections, version, words).first() {
         None => credit.to_owned(),
         Some(newest) if credit.is_empty() => format!("Summary by {}", newest.by.signature()),
