@@ -205,7 +205,7 @@ operations! {
         /// The thread's id
         #[schema(value_type = Uuid)]
         thread: ThreadId,
-        /// Markdown, at most 20,000 characters. It can be empty with `done`.
+        /// Markdown, at most 20,000 characters. It can be empty with `done`, unless that answers a follow-up.
         #[serde(default)]
         body: String,
         /// `done` or `wont_do` answers the point. The thread stays open for the person who raised it. After the merge, `done` answers a

@@ -1,5 +1,6 @@
 //! The unticked tasks of the revision that is merged: which of them are offered, and which one a quote names.
 
+use std::cell::LazyCell;
 use std::collections::HashMap;
 
 use db::context::ProposalContext;
@@ -41,15 +42,17 @@ pub(super) async fn list(db: &mut PgConnection, design: DesignId, text: String, 
 /// A task that was reworded is a new one. Among tasks with the same words, a follow-up's place decides, as long as it can be found.
 fn find(text: &str, follow_ups: &[ThreadRow], their_words: &HashMap<ThreadId, String>) -> Vec<OpenTask> {
     let index = IndexedText::new(text);
+    // Hundreds of tasks can have the same words, so each follow-up is looked for only once.
+    let places: Vec<_> = follow_ups.iter().map(|row| LazyCell::new(|| index.place(None, &row.passage).range())).collect();
     let open_task = |Task { words, bytes }| {
         // The ellipsis counts too.
         let words = truncate_quote(&words, MAX_WORDS - 1);
         let bytes = bytes.start..text.floor_char_boundary(bytes.end.min(bytes.start + MAX_PASSAGE_UNITS as usize));
         let (markdown, range) = (text[bytes.clone()].to_owned(), index.range_of(bytes));
         // An erasure changes a follow-up's words, and wrapping changes the Markdown.
-        let is_alike = |row: &&ThreadRow| row.passage.quote == markdown || their_words.get(&row.id) == Some(&words);
-        let is_here = |row: &ThreadRow| index.place(None, &row.passage).range().is_none_or(|(from, to)| from < range.1 && range.0 < to);
-        let has_follow_up = follow_ups.iter().filter(is_alike).any(is_here);
+        let is_alike = |row: &ThreadRow| row.passage.quote == markdown || their_words.get(&row.id) == Some(&words);
+        let is_here = |place: Option<(u32, u32)>| place.is_none_or(|(from, to)| from < range.1 && range.0 < to);
+        let has_follow_up = follow_ups.iter().zip(&places).any(|(row, place)| is_alike(row) && is_here(**place));
         OpenTask { words, markdown, range, has_follow_up }
     };
     render::open_tasks(text).into_iter().take(MAX_TASKS).map(open_task).collect()
