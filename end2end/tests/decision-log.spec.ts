@@ -39,6 +39,7 @@ test('a team’s decisions are searched and filtered, get a chart at five, and l
   await page.getByRole('link', { name: 'Full record' }).click()
   await page.waitForURL(/\/decisions\/1$/)
   await expect(page.getByRole('main').locator('time').first()).toContainText('GMT+9')
+  await expect(page.getByRole('region', { name: 'Dissent' }), 'a record without dissent claims no agreement').toHaveCount(0)
 })
 
 test('a new team is in its creator’s time zone, which an admin can change', async ({ team, quorum }) => {

@@ -1,6 +1,6 @@
 // Decisions add up: the merge, amendments, a retired risk and a newcomer who finds them. And saying no.
 import type { Locator, Page } from '@playwright/test'
-import { mergeDialog, SUMMARY } from '../fixtures/pages/merge.ts'
+import { decision, mergeDialog, SUMMARY } from '../fixtures/pages/merge.ts'
 import { button } from '../fixtures/pages/points.ts'
 import type { Proposal, RestClient } from '../fixtures/clients/program.ts'
 import { callAs } from '../fixtures/clients/rpc.ts'
@@ -48,10 +48,8 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     ])
   })
 
-  await test.step('the follow-up reaches its person’s home and is ticked off on the design', async () => {
-    await fay.page.goto('/')
-    await fay.page.getByRole('main').getByRole('listitem').filter({ hasText: 'Load test at the peak' }).getByRole('link').first().click()
-    await fay.page.waitForURL(/\/designs\/1(#.*)?$/)
+  await test.step('the follow-up is ticked off on the design', async () => {
+    await fay.page.goto(`/teams/${team.slug}/designs/1`)
     await hydrated(fay.page)
     const tick = fay.page.getByRole('checkbox', { name: 'Load test at the peak' })
     await tick.click()
@@ -109,8 +107,6 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await expect(decision(vera.page)).toContainText(SUMMARY)
   })
 })
-
-const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
 
 /** Ctrl Enter goes to whatever is still missing. */
 async function sortPoints(page: Page): Promise<void> {

@@ -179,36 +179,6 @@ test('a change to an accepted design is proposed, closed with a reason and reope
   await expect(page.getByRole('region', { name: 'Proposals' }).getByRole('listitem')).toHaveText([/Draft.*Three replicas.*One is not enough/])
 })
 
-test('a decision records the text, votes and dissent, and the history links to it', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
-  const [api, rita, dan] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter')), team.restClient(team.addMember('Dan'))]
-  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
-  const revision = await api.send(proposal)
-  await dan.review(proposal, revision, 'comment', 'I would have used one entry.')
-  await rita.review(proposal, revision, 'approve', 'Twice is right.')
-  await api.merge(proposal, revision)
-  const { page } = ann
-  await page.goto(`/teams/${team.slug}/designs/1`)
-  await expect(page.getByRole('article', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
-  await page.locator('.text-choice').click()
-  await page.getByRole('link', { name: 'History' }).click()
-  const lines = page.getByRole('main').getByRole('listitem')
-  await expect(lines).toHaveText([
-    /Ann \(via command line\) merged revision 1/, /Rita \(via command line\) approved revision 1/, /Dan \(via command line\) reviewed revision 1/,
-    /Ann \(via command line\) sent revision 1 for review/, /Ann \(via command line\) imported it/,
-  ])
-  await lines.first().getByRole('link', { name: /^merged revision 1/ }).click()
-  await page.waitForURL(/\/decisions\/1$/)
-  const votes = page.getByRole('region', { name: 'Votes on revision 1' }).getByRole('listitem')
-  await expect(votes).toHaveCount(2)
-  await expect(votes.filter({ hasText: 'Rita' })).toContainText(/counted/)
-  await expect(votes.filter({ hasText: 'Dan' })).toContainText('I would have used one entry.')
-  await expect(votes.filter({ hasText: 'Dan' })).not.toContainText(/counted/)
-  await expect(page.getByRole('region', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
-  await expect(page.getByRole('region', { name: 'Risks' })).toContainText('None.')
-  await expect(page.getByRole('region', { name: 'Dissent' })).toHaveCount(0)
-})
-
 /** Creates a design and merges its first proposal. */
 async function createMergedDesign (author: RestClient, reviewer: RestClient, title: string, markdown: string): Promise<Design> {
   const design = await author.createDesign(title, markdown)

@@ -1,13 +1,13 @@
 // The main workflow, with a real mouse and keys: a new team writes a design, reviews it in three rounds, amends it and finds what holds today.
-import type { Locator, Page } from '@playwright/test'
+import type { Locator } from '@playwright/test'
 import { addGroup } from '../fixtures/pages/groups.ts'
-import { Hands } from '../fixtures/browser/hands.ts'
-import { mergeDialog, openRecord } from '../fixtures/pages/merge.ts'
+import { decision, openRecord } from '../fixtures/pages/merge.ts'
 import { copyInvitation, peopleField } from '../fixtures/pages/picker.ts'
 import { button, card, confirmed } from '../fixtures/pages/points.ts'
-import { bar, editor, hydrated, SEND, saved } from '../fixtures/pages/proposal.ts'
+import { bar, editor, hydrated, SEND } from '../fixtures/pages/proposal.ts'
 import { expect, PASSWORD, type TestTeam, test } from '../fixtures/quorum.ts'
 import { participant, share } from '../fixtures/pages/share.ts'
+import { Member } from '../fixtures/stories/member.ts'
 
 const TEXT = `# Trials
 
@@ -28,101 +28,6 @@ We start in spring.
 const [LENGTH, REMINDER, OBJECTION] = ['Thirty is too long.', 'Who can ask for more?', 'Nothing says when we start.']
 const [TWO, OWNERS] = ['Why two?', 'Only owners may ask.']
 
-/** Somebody at their own browser. */
-class Member extends Hands {
-  readonly dialog = this.page.locator('dialog[open]')
-
-  async open(path: string): Promise<void> {
-    await this.page.goto(path)
-    await hydrated(this.page)
-  }
-
-  /** Wheels to a control, and clicks it. */
-  async use(control: Locator): Promise<void> {
-    await control.waitFor()
-    await this.wheelToElement(control)
-    await this.click(control, { moves: true })
-  }
-
-  async fill(field: Locator, words: string): Promise<void> {
-    await this.use(field)
-    await this.press('ControlOrMeta+a')
-    await this.type(words)
-  }
-
-  async takeStep(name: string | RegExp): Promise<void> {
-    await this.click(bar(this.page).locator('.acts .primary', { hasText: name }), { moves: true })
-  }
-
-  /** Opens the dialog by the quiet button, which stands there while a review is awaited. */
-  async mergeEarly(): Promise<void> {
-    await expect(bar(this.page).locator('.acts .primary')).toHaveCount(0)
-    await this.click(button(bar(this.page), 'Merge'), { moves: true })
-  }
-
-  async replace(old: string, words: string): Promise<void> {
-    await expect(editor(this.page)).toHaveAttribute('contenteditable', 'true')
-    await this.select(old)
-    await this.type(words)
-    await saved(this.page)
-  }
-
-  async comment(passage: string, words: string): Promise<void> {
-    await this.select(passage)
-    await this.click(button(this.page.getByRole('toolbar', { name: 'Selection', exact: true }), 'Comment'))
-    await this.type(words)
-    await this.click(button(this.page.locator('#new-thread'), 'Blocking'))
-    await this.click(button(this.page.locator('#new-thread'), 'Add to my review'))
-    await confirmed(this.page)
-  }
-
-  async openCard(point: string): Promise<Locator> {
-    await this.wheelToElement(card(this.page, point))
-    await this.click(card(this.page, point), { at: { x: 60, y: 4 }, moves: true })
-    return card(this.page, point)
-  }
-
-  async answer(point: string, answer: string, words = ''): Promise<void> {
-    const opened = await this.openCard(point)
-    if (words) await this.fill(opened.getByLabel('Your answer'), words)
-    await this.use(button(card(this.page, point), answer))
-    await confirmed(this.page)
-  }
-
-  async finish(verdict: string, summary = ''): Promise<void> {
-    await this.takeStep('Finish review')
-    const form = this.page.getByRole('region', { name: 'Your review', exact: true })
-    await this.click(form.getByRole('radio', { name: verdict }))
-    if (summary) await this.fill(form.getByLabel('Summary'), summary)
-    await this.use(button(form, verdict))
-    await expect(form).toBeHidden()
-  }
-
-  /** Has the other changes shown, and gives the verdict at the end of the list. */
-  async finishList(verdict: string): Promise<void> {
-    const form = this.page.getByRole('region', { name: 'Your verdict' })
-    await expect(async () => {
-      const [row] = await this.page.locator('.change-row:not(.done) > .cut').allTextContents()
-      if (row) await this.use(this.page.locator('.change-row', { hasText: row }))
-      expect(await form.isVisible()).toBe(true)
-    }).toPass({ timeout: 30_000 })
-    await this.use(form.getByRole('radio', { name: verdict }))
-    await this.use(button(form, verdict))
-    await expect(form).toBeHidden()
-  }
-
-  async send(): Promise<void> {
-    await this.use(this.dialog.getByRole('button', { name: SEND }))
-    await expect(this.page.getByRole('dialog', { name: SEND })).toBeHidden()
-  }
-
-  async merge(name = 'Merge'): Promise<void> {
-    await this.use(button(mergeDialog(this.page), name))
-    await expect(decision(this.page)).toBeVisible()
-  }
-}
-
-const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
 const byline = ({ page }: Member): Locator => page.locator('.notices .byline')
 
 async function join(team: TestTeam, link: string, name: string): Promise<Member> {
