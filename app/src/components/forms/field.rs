@@ -1,5 +1,6 @@
 //! Form fields: a label, an input, a hint and an error, linked for screen readers.
 
+use leptos::html::Input;
 use leptos::prelude::*;
 
 use crate::components::{Icon, Notice, Tone};
@@ -112,13 +113,21 @@ pub fn DateInput(
     /// Formatted as `2027-01-31`, or empty.
     day: RwSignal<String>,
 ) -> impl IntoView {
+    let input = NodeRef::<Input>::new();
+    Effect::new(move || {
+        let day = day.get();
+        // A date is empty while its month is retyped, and writing that back would clear its day and year.
+        if let Some(input) = input.get().filter(|input| input.value() != day) {
+            input.set_value(&day);
+        }
+    });
     view! {
         <input
             class=move || if day.with(String::is_empty) { "input no-day" } else { "input" }
             name=name
             type="date"
             value=day.get_untracked()
-            prop:value=day
+            node_ref=input
             on:change=move |event| day.set(event_target_value(&event))
         />
     }
