@@ -9,7 +9,7 @@ use model::sentence::say_stored_date;
 
 use super::follow_up_dialog::FollowUpDialog;
 use super::{heading, thread_link};
-use crate::components::{Call, CallError, CallForm, Icon};
+use crate::components::{Call, CallError, CallForm, Icon, focus_id};
 use crate::pages::library::design::answer_dialog::answer_button;
 use crate::pages::library::design::facts::LiveFacts;
 
@@ -67,7 +67,7 @@ fn tick_mark(thread: ThreadId, label: String, done: RwSignal<bool>, tick: Option
         <CallForm to=tick>
             <input type="hidden" name="thread" value=thread.to_string()/>
             <input type="hidden" name="resolved" value=move || (!done.get()).to_string()/>
-            <button class="decision-mark" role="checkbox" aria-checked=move || done.get().to_string() aria-label=label>
+            <button class="decision-mark" id=format!("tick-{thread}") role="checkbox" aria-checked=move || done.get().to_string() aria-label=label>
                 <Icon name=icon/>
             </button>
         </CallForm>
@@ -102,6 +102,8 @@ fn item(
     });
     let answered = Callback::new(move |()| {
         done.set(true);
+        // The button that opened the dialog disappears.
+        focus_id(format!("tick-{thread}"));
         if let Some(facts) = facts {
             facts.refetch();
         }
