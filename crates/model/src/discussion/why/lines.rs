@@ -8,6 +8,12 @@ use crate::ids::ThreadId;
 /// In px, as in `style/components/why.css`.
 const LINE_HEIGHT: i32 = 26;
 
+/// What each further row of words adds to a line, in px.
+const ROW_HEIGHT: i32 = 18;
+
+/// Enough for two full names and a sentence.
+const MAX_ROWS: i32 = 3;
+
 /// A passage, and the open proposal that the line names. `None` is the line of its history.
 pub type LineId = (ThreadId, Option<i32>);
 
@@ -29,6 +35,12 @@ pub fn stack_lines(tops: &BTreeMap<ThreadId, i32>, marks: &[PassageMark]) -> BTr
         }
     }
     rows
+}
+
+/// Returns how many rows of words a line can wrap into before it meets the next line.
+pub fn count_rows(tops: &BTreeMap<LineId, i32>, line: LineId) -> i32 {
+    let room = tops.get(&line).and_then(|top| tops.values().map(|other| other - top).filter(|gap| *gap > 0).min());
+    room.map_or(MAX_ROWS, |room| (1 + (room - LINE_HEIGHT) / ROW_HEIGHT).clamp(1, MAX_ROWS))
 }
 
 #[cfg(test)]
@@ -55,5 +67,11 @@ mod tests {
         let tops = [(1, 100), (2, 100), (3, 110), (4, 400)].map(|(number, top)| (id(number), top));
         let rows = stack_lines(&tops.into(), &[(1, "same"), (2, "same"), (3, "other"), (4, "same")].map(mark));
         assert_eq!(rows, BTreeMap::from([(1, 100), (3, 126), (4, 400)].map(|(number, top)| ((id(number), None), top))));
+    }
+
+    #[test]
+    fn a_line_wraps_only_into_free_room() {
+        let lines = [(1, 0), (2, 43), (3, 87), (4, 400)].map(|(number, top)| ((ThreadId(Uuid::from_u128(number)), None), top));
+        assert_eq!(lines.map(|(line, _)| count_rows(&lines.into(), line)), [1, 2, 3, 3]);
     }
 }

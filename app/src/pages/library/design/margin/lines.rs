@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::why::PassageMark;
-use model::why::lines::LineId;
+use model::why::lines::{LineId, count_rows};
 
 use super::Margin;
 use crate::components::{Icon, mark_label};
@@ -31,6 +31,7 @@ pub(super) fn PassageLines(margin: Margin, mark: PassageMark, rows: Rows, open: 
                 id=format!("why-{id}")
                 hidden=move || is_hidden((id, None))
                 style=("--top", move || top_of(rows, (id, None)))
+                style=("--rows", move || rows.with(|rows| count_rows(rows, (id, None))).to_string())
                 aria-expanded=move || (open.get() == Some(id)).to_string()
                 on:click=move |_| if open.get() == Some(id) { margin.opened.set(None) } else { margin.open(id) }
             >
