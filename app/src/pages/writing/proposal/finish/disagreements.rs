@@ -6,7 +6,7 @@ use model::ids::ThreadId;
 use model::outgoing::Act;
 use model::thread::Thread;
 
-use crate::components::{CommentField, DisagreeForm, MarginState, Toasts, comment_words, first_words, focus_first, plain_words};
+use crate::components::{DisagreeForm, MarginState, Toasts, first_words, focus_first, plain_words};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
 /// A comment of the user's that was declined, and that they have not checked.
@@ -28,6 +28,11 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
         threads.with(|all| all.iter().filter(is_unchecked).map(describe).collect::<Vec<_>>())
     });
     let has_declined = Memo::new(move |_| !declined.with(Vec::is_empty));
+    let stated = move || {
+        let own: Vec<String> =
+            threads.with(|all| all.iter().filter_map(Thread::disagreement).filter(|one| one.mine).map(plain_words).collect());
+        own.into_iter().map(|words| view! { <p class="clamp small"><strong>"You disagree."</strong> " " {words}</p> }).collect_view()
+    };
     view! {
         <Show when=move || has_declined.get()>
             <div class="verdict-declined">
@@ -37,6 +42,7 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
                 </ul>
             </div>
         </Show>
+        {stated}
         <AddedDisagreement has_declined/>
     }
     .into_any()
@@ -99,19 +105,17 @@ fn AddedDisagreement(has_declined: Memo<bool>) -> impl IntoView {
     };
     view! {
         <Show when=move || asked.get() || !words.text.with(String::is_empty) fallback=button>
-            <CommentField text=words.text>
+            <label class="field">
+                <span class="label">"What do you disagree with?"</span>
                 <textarea
                     class="input"
                     name="disagreement"
-                    aria-label="What do you disagree with?"
-                    placeholder="What do you disagree with?"
-                    data-comment=""
                     maxlength=MAX_WORDS.to_string()
-                    prop:value=move || comment_words(words.text)
+                    prop:value=words.text
                     on:focus=move |_| asked.set(true)
                     on:input=move |event| words.on_input(event)
                 ></textarea>
-            </CommentField>
+            </label>
             <p class="muted small">"This does not block the merge. It stays on the design, with your name."</p>
         </Show>
     }
