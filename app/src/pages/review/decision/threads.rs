@@ -72,6 +72,10 @@ fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Deci
         let person = assignees.iter().find(|person| person.id == outcome.person).map_or("A former member", |person| person.name.as_str());
         Some(format!("{person}, due {} · ", say_stored_date(outcome.due.as_deref()?)))
     });
+    // A task of the text is its own quote and its own first comment.
+    let is_task = words.as_ref().is_some_and(|words| first == Some(words) && open.quote == *words);
+    let has_replies = exchanges.iter().any(|exchange| exchange.thread == open.thread && !exchange.replies.is_empty());
+    let said = (!is_task || has_replies).then(|| (suggestion_or_quote(&open.quote, &open.edits), exchange_of(open.thread, exchanges)));
     let (task, kind, by) = (task.unwrap_or_default(), kind_name(open.kind), format!(" by {}", open.by));
     let head = match words {
         Some(words) => view! { <p class="outcome-words">{words}</p> <p class="muted">{format!("{task}{kind}{by}")}</p> }.into_any(),
@@ -80,8 +84,7 @@ fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Deci
     view! {
         <li>
             {head}
-            {suggestion_or_quote(&open.quote, &open.edits)}
-            {exchange_of(open.thread, exchanges)}
+            {said}
             {retired}
             {answer}
         </li>
