@@ -130,7 +130,7 @@ impl Scene {
     }
 
     pub async fn merged_with_risk(&self) {
-        self.world.start_thread(&self.world.bo, self.proposal, "twice", Nit).await;
+        self.world.start_thread(&self.world.bo, self.proposal, "twice", model::thread::Kind::Question).await;
         self.merged().await;
     }
 
