@@ -66,7 +66,7 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
         proposal: ledger.to_string(),
         merged: cache.to_string(),
         thread: thread.to_string(),
-        comment: own("select id::text from comments where author = $1").await,
+        comment: own("select id::text from comments where author = $1 and thread in (select id from threads where kind <> 'note')").await,
         review: review.to_string(),
         invitation: link.rsplit('/').next().expect("a secret").into(),
         ada: ada.account.to_string(),

@@ -53,7 +53,7 @@ async fn a_changed_migration_is_refused(db: PgPool) {
 
 #[testkit::test(slow, no_schema)]
 async fn a_migration_is_refused_while_an_older_process_is_connected(beside: PgPool) {
-    let previous = newest() - 1;
+    let previous = db::MIGRATIONS.iter().map(|migration| migration.version).filter(|version| *version < newest()).max().unwrap();
     let (url, mut db) = database_of_format(&beside, previous).await;
     let older = [connect(&url, "quorum").await, connect(&url, &format!("quorum/0.0.9/{previous}")).await];
     let _newer = connect(&url, "quorum/9.0.0/9000").await;
