@@ -1569,8 +1569,8 @@ export type StoredAccess = "kept" | "unknown" | "restricted" | "lost";
 export type StoredSubject = { id: string } | { team: string; design: number | null };
 
 /**
- * Creates, updates or withdraws up to 100 suggestions, and returns the result for each. If the caller has drafts in the proposal, new
- * suggestions become drafts too. Role: commenter. Conflicts: `too-many-threads`, `taken`.
+ * Creates, updates or withdraws up to 100 suggestions, and returns the result for each. A reviewer's new suggestions are drafts, as
+ * their comments are. Role: commenter. Conflicts: `too-many-threads`, `taken`.
  *
  * Pages of every build call this, so its input and output must keep their shapes.
  */
