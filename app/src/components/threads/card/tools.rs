@@ -40,8 +40,8 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let may_change_kind = move || is_plain() && !is_locked() && (thread.with(Thread::is_started_by_caller) || margin.user.is_admin.get());
     // Suggestions are accepted or rejected instead, and a card that offers Satisfied or Done needs no third way to end.
     let may_resolve = move || {
-        thread
-            .with(|thread| !thread.draft && !thread.is_open_suggestion() && !(thread.resolved.is_some() && thread.disagreement().is_some()))
+        thread.with(|thread| !thread.draft && !thread.is_open_suggestion())
+            && thread.with(|thread| thread.resolved.is_none() || thread.disagreement().is_none())
             && state.get() != PointState::ToCheck
             && !(has_buttons.get() && is_plain())
             && !(is_locked() && is_open())

@@ -118,7 +118,7 @@ async fn an_answer_finishes_a_follow_up_and_leaves_the_text_as_it_is(db: PgPool)
 
     world.service.call(&world.bo, answer(thread, "Yes, **Compliance** asks for seven.")).await.unwrap();
     assert_eq!(answer_shown(&world).await.unwrap(), "Bo: Yes, Compliance asks for seven.");
-    assert_eq!((world.your_turn(&world.bo).await, card(&world).await.standing.version), (vec![], 1));
+    assert_eq!((is_on_bos_home(&world).await, card(&world).await.standing.version), (false, 1));
     let why = ExplainPassages { team: SLUG.into(), number: 1, quote: Some("the auditors".into()), version: None, proposal: None };
     let passage = world.service.call(&world.vi, why).await.unwrap().remove(0);
     assert_eq!(passage.mark.answer.map(|answer| answer.signed()), answer_shown(&world).await);

@@ -121,7 +121,7 @@ fn write_review(file: &mut Discussion, review: &ReviewRow) {
         VerdictOutcome::Active | VerdictOutcome::Dismissed => {}
     }
     if let Some(dismissal) = &review.dismissed {
-        file.statement("This review was dismissed by", &dismissal.by);
+        file.speaker(&dismissal.by, "dismissed this review", dismissal.at);
         file.words(&dismissal.reason);
     }
 }
