@@ -16,7 +16,8 @@ fn every_editor_event_deserialises() {
         r#"{"compose":{"suggest":true}}"#.to_owned(),
         r#"{"paused":{}}"#.to_owned(),
         r#"{"scrolled":{"offset":12}}"#.to_owned(),
-        r#"{"changes":{"changes":[{"number":2,"heading":"Goals","key":"a1","words":"Added “a”.","blocks":{"old":[],"new":[[2,5]]}}]}}"#.to_owned(),
+        r#"{"changes":{"changes":[{"number":2,"heading":"Goals","key":"a1","words":"Added “a”.","blocks":{"old":[],"new":[[2,5]]}}]}}"#
+            .to_owned(),
         r#"{"seen":{"keys":["a1"]}}"#.to_owned(),
         r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
     ] {
