@@ -1,4 +1,4 @@
--- The schema after migrations/0102_ended_reasons.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0107_note_threads.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -252,7 +252,12 @@ CREATE FUNCTION discussion_event() RETURNS trigger
     AS $$
 begin
     case tg_table_name
-        when 'comments' then perform thread_event(new.thread, new.author, case when tg_op = 'INSERT' then 'commented' else 'edited' end, new.id);
+        when 'comments' then
+            if tg_op = 'UPDATE' then
+                perform thread_event(new.thread, new.author, 'edited', new.id);
+            elsif not exists (select from threads where id = new.id and kind = 'note') then
+                perform thread_event(new.thread, new.author, 'commented', new.id);
+            end if;
         when 'suggestions' then perform thread_event(new.thread, null, 'suggested', null);
         when 'landed' then perform thread_event(split_part(new.cause, ' ', 2)::uuid, new.account, 'accepted', null);
         when 'threads' then perform thread_event(new.id, new.resolved_by, case when new.resolved_at is null then 'reopened' else 'resolved' end, null);
@@ -702,15 +707,13 @@ begin
 end
 $$;
 
-CREATE FUNCTION number_thread() RETURNS trigger
-    LANGUAGE plpgsql
+CREATE FUNCTION only_repeats_reviews(of_thread uuid) RETURNS boolean
+    LANGUAGE sql STABLE
     AS $$
-begin
-    new.number := 1 + coalesce((
-        select max(number) from threads where design = new.design and coalesce(proposal, origin) = coalesce(new.proposal, new.origin)
-    ), 0);
-    return new;
-end
+    select exists (select from reviews where point = of_thread) and not exists (
+        select from comments
+        where thread = of_thread and (edited_at is not null or id not in (select id from reviews where point = of_thread))
+    )
 $$;
 
 CREATE FUNCTION opener_returned() RETURNS trigger
@@ -1186,6 +1189,7 @@ declare
     numbers integer[] := array(select number from versions where design = subject.id and number <= subject.version order by number);
     undecided jsonb;
     decided jsonb;
+    disagreed jsonb;
     changed jsonb;
     replacement jsonb;
     moved jsonb;
@@ -1212,6 +1216,12 @@ begin
         join proposals on proposals.id = decisions.proposal
         left join summaries on summaries.design = decisions.design and summaries.version = decisions.version
         where decisions.design = subject.id and decisions.version = subject.version;
+        select jsonb_agg(jsonb_build_array(decisions.version, accounts.name) order by decisions.version, kept.place) into disagreed
+        from decisions
+        cross join jsonb_array_elements(decisions.disagreements) with ordinality as kept (entry, place)
+        left join accounts on accounts.id = (kept.entry ->> 'by')::uuid and accounts.erased_at is null
+        where decisions.design = subject.id and decisions.version <= subject.version and decisions.disagreements is not null
+            and not exists (select from retired_risks where retired_risks.design = subject.id and risk = (kept.entry ->> 'id')::uuid);
     end if;
     if subject.state in ('superseded', 'withdrawn') then
         select jsonb_build_object(
@@ -1237,6 +1247,7 @@ begin
     return jsonb_build_object(
         'state', subject.state, 'version', subject.version, 'versions', numbers, 'archived', subject.archived_at is not null,
         'proposal', undecided, 'decision', decided, 'state_change', changed, 'successor', replacement, 'moved_to', moved,
+        'disagreed', coalesce(disagreed, '[]'),
         'built_version', subject.built_version, 'built_at', moment(subject.built_at, zone),
         'recheck', case when subject.review_by is not null then jsonb_build_object(
             'by', subject.review_by, 'days_left', subject.review_by - (seen_at at time zone zone)::date
@@ -1739,7 +1750,7 @@ CREATE TABLE comments (
     via text DEFAULT current_via(),
     changes jsonb,
     CONSTRAINT comments_body_check CHECK (((length(body) <= 20000) AND ((body <> ''::text) OR (outcome IS NOT NULL)))),
-    CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'risk'::text, 'follow_up'::text, 'parked'::text])))
+    CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'disagree'::text, 'agreed'::text, 'risk'::text, 'follow_up'::text, 'parked'::text])))
 );
 
 CREATE TABLE committed_files (
@@ -1809,6 +1820,7 @@ CREATE TABLE decisions (
     erased_names text[] DEFAULT '{}'::text[] NOT NULL,
     awaited uuid[],
     corrected_summary text,
+    disagreements jsonb,
     CONSTRAINT decisions_corrected_summary_check CHECK (((length(corrected_summary) >= 1) AND (length(corrected_summary) <= 2000))),
     CONSTRAINT decisions_summary_check CHECK (((length(summary) >= 1) AND (length(summary) <= 2000)))
 );
@@ -2139,12 +2151,12 @@ CREATE TABLE threads (
     follow_up text,
     via text DEFAULT current_via(),
     surroundings jsonb,
-    number integer,
     dismissed_at timestamp with time zone,
     dismissed_by uuid,
     dismiss_reason text,
     CONSTRAINT threads_follow_up_check CHECK (((length(follow_up) >= 1) AND (length(follow_up) <= 500))),
-    CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text])))
+    CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text, 'note'::text]))),
+    CONSTRAINT threads_note_check CHECK (((kind <> 'note'::text) OR (resolved_at IS NOT NULL)))
 );
 
 CREATE VIEW open_follow_ups AS
@@ -3030,6 +3042,8 @@ CREATE INDEX changes_tx ON changes USING btree (tx);
 
 CREATE INDEX checkpoints_ended ON checkpoints USING btree (document, ended_at DESC, seq DESC);
 
+CREATE UNIQUE INDEX comments_disagreement ON comments USING btree (thread) WHERE (outcome = 'disagree'::text);
+
 CREATE INDEX comments_thread ON comments USING btree (thread, created_at, id);
 
 CREATE INDEX conflicts_proposal ON conflicts USING btree (proposal);
@@ -3401,8 +3415,6 @@ CREATE TRIGGER teams_slug AFTER INSERT OR UPDATE OF slug ON teams FOR EACH ROW E
 CREATE TRIGGER threads_events AFTER UPDATE OF resolved_at ON threads FOR EACH ROW WHEN (((old.resolved_at IS NULL) <> (new.resolved_at IS NULL))) EXECUTE FUNCTION discussion_event();
 
 CREATE TRIGGER threads_kind_events AFTER UPDATE OF kind ON threads FOR EACH ROW WHEN ((old.kind <> new.kind)) EXECUTE FUNCTION kind_event();
-
-CREATE TRIGGER threads_number BEFORE INSERT ON threads FOR EACH ROW WHEN ((new.number IS NULL)) EXECUTE FUNCTION number_thread();
 
 CREATE TRIGGER threads_ranking AFTER DELETE ON threads FOR EACH ROW EXECUTE FUNCTION queue_remark();
 
