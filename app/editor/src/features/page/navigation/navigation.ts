@@ -24,7 +24,7 @@ export function announceNavigation(): void {
       if (document.activeElement?.matches("body, .tabs")) focusPage(isByTab ? tab : null);
       else if (document.activeElement?.matches("main a:not(.tabs *)")) focusPageAfter(document.activeElement);
       // The tabs of a page may share its title.
-      const text = pageTitle() !== title ? document.title : tab?.pathname === location.pathname ? tab.textContent : "";
+      const text = pageTitle() !== title ? pageTitle() : tab?.pathname === location.pathname ? tab.textContent : "";
       // The new page has not rendered yet.
       if (text === "") return;
       path = location.pathname;
@@ -60,7 +60,7 @@ function shownProposal(): string | undefined {
 
 /** Omits the count of turns, which can change on any page. */
 function pageTitle(): string {
-  return document.title.replace(/^\(\d+\) /, "");
+  return document.title.replace(/^\(\d+\+?\) /, "");
 }
 
 /** Focuses the page's autofocus element, or the tab that led here, or its content as the skip link does. */
