@@ -26,8 +26,10 @@ pub fn submit_on_enter(event: KeyboardEvent) {
     event.prevent_default();
     // A second listener must not submit the form again.
     event.stop_propagation();
-    let Ok(Some(form)) = target.closest("form") else { return };
-    match form.query_selector("[data-usual]") {
+    // Forms cannot nest, so a part with its own `data-usual` button is marked `data-subform`. Only keys from inside it press that button.
+    let Ok(Some(form)) = target.closest("form, [data-subform]") else { return };
+    let usual = if form.has_attribute("data-subform") { "[data-usual]" } else { "[data-usual]:not([data-subform] *)" };
+    match form.query_selector(usual) {
         Ok(Some(button)) => button.unchecked_into::<HtmlElement>().click(),
         // The browser reports empty required fields itself.
         _ => drop(form.unchecked_into::<HtmlFormElement>().request_submit()),

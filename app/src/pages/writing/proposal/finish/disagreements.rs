@@ -79,7 +79,7 @@ fn DeclinedRow(declined: Declined, writing: RwSignal<Vec<ThreadId>>) -> impl Int
         view! { <div class="line"><button type="button" class="button compact" on:click=satisfied>"Satisfied"</button> {form.button()}</div> }
     };
     view! {
-        <li class="stack tight">
+        <li class="stack tight" data-subform=move || form.is_open().then_some("")>
             <p class="clamp">{words}</p>
             {answer.map(|answer| view! { <p class="clamp muted">{answer}</p> })}
             <Show when=move || form.is_open() fallback=buttons>{form.fields(Callback::new(move |_: bool| refocus()))}</Show>
