@@ -14,7 +14,7 @@ pub struct DisagreementRow {
     pub body: String,
 }
 
-/// Lists those of a proposal, oldest first.
+/// Lists a proposal's disagreements, oldest first.
 pub async fn list_disagreements(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<DisagreementRow>> {
     let query = sqlx::query!(
         r#"
@@ -40,7 +40,7 @@ pub async fn has_disagreement(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx
     query.fetch_one(db).await
 }
 
-/// Leaves its words as a plain comment.
+/// The withdrawn disagreement stays in the thread as a plain comment.
 pub async fn withdraw_disagreement(db: &mut Writer, thread: ThreadId) -> sqlx::Result<()> {
     sqlx::query!("update comments set outcome = null where thread = $1 and outcome = 'disagree'", thread.0)
         .execute(&mut **db)

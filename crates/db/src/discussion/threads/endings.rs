@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::decode::{parse_enum, person};
 
-/// Loads them for those of `threads` that are points of a review. The words are the start of their Markdown.
+/// Loads the facts of each thread that is a point of a review, with the start of each comment's Markdown.
 pub async fn load_point_facts(db: &mut PgConnection, threads: &[ThreadId]) -> sqlx::Result<HashMap<ThreadId, PointFacts>> {
     let ids: Vec<Uuid> = threads.iter().map(|thread| thread.0).collect();
     let mut statements = list_statements(db, &ids).await?;

@@ -1,4 +1,4 @@
-//! An approval does not say that its giver agrees with everything, so the form asks about their declined comments.
+//! A reviewer who approves may still disagree, so the form asks about their declined comments.
 
 use leptos::prelude::*;
 use model::decision::MAX_WORDS;

@@ -1,4 +1,4 @@
-//! What an approval does with its giver's open comments.
+//! What an approval does with the reviewer's own open comments.
 
 use leptos::prelude::*;
 use model::thread::{Kind, Thread};

@@ -17,7 +17,7 @@ pub struct Statement {
     pub at: OffsetDateTime,
 }
 
-/// What is known of a point. After its merge, that is what was known then.
+/// What is known of a point. Comments written after its merge are left out, but the flags show the thread as it is now.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct PointFacts {
