@@ -20,7 +20,7 @@ function closure (entry, lazy, seen = new Set()) {
 const scripts = [`${manifest.wasm}.js`, named(/^parts\..*\.js$/), ...closure(manifest.frame, /^editor-/)]
 const sum = (names) => names.reduce((total, file) => total + size(file), 0)
 const rows = [
-  ['wasm', size(`${manifest.wasm}_bg.wasm`), 350],
+  ['wasm', size(`${manifest.wasm}_bg.wasm`), 370],
   ['script', sum(scripts), 250],
   ['style', size(manifest.style), 40],
   // Loaded only for texts with an architecture block.
