@@ -124,7 +124,7 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
   await expect(point).toContainText('Only you see this. It is sent with your review.')
   await open(ann, team, 'read')
   await expect(button(ann, 'Comment on the whole text')).toBeVisible()
-  await expect(ann.locator('.rail-filter')).toContainText('All resolved')
+  await expect(ann.locator('.rail-filter')).toContainText('No open comments')
 
   await submitReview(rita, 'Request changes', '')
   await expect(rita.locator('.toast', { hasText: 'You requested changes on revision 1.' })).toBeVisible()

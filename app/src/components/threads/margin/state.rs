@@ -148,6 +148,8 @@ pub struct MarginState {
     pub(in crate::components::threads) dealt_with: StoredValue<Vec<ThreadId>>,
     /// The thread whose form has the focus. The card stays, with its form, even if somebody else resolves the thread meanwhile.
     pub(in crate::components::threads) writing_in: RwSignal<Option<ThreadId>>,
+    /// The disagreement that was last typed in. Its card and the review's form both have a field for it, and must show the same words.
+    pub(in crate::components::threads) typed_disagreement: RwSignal<Option<(ThreadId, String)>>,
 
     /// Counts the requests for places.
     pub(super) placings: StoredValue<u32>,
@@ -204,6 +206,7 @@ impl MarginState {
             my_name: StoredValue::default(),
             dealt_with: StoredValue::default(),
             writing_in,
+            typed_disagreement: RwSignal::default(),
             placings: StoredValue::default(),
             scroll_target: RwSignal::default(),
             opening: RwSignal::default(),
@@ -228,9 +231,8 @@ impl MarginState {
         self.listed.with(|listed| listed.iter().any(|one| one.state.is_pending()).then(|| describe_due(listed, 0)))
     }
 
-    /// Returns the newest note that is shown.
     pub fn newest_note(&self) -> Option<ThreadId> {
-        self.notes.with_untracked(|notes| notes.first().map(|note| note.id))
+        self.threads.with_untracked(|all| all.iter().rfind(|thread| thread.is_note()).map(|note| note.id))
     }
 
     /// Returns a thread's place in the list, from 1.

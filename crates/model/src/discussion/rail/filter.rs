@@ -34,7 +34,6 @@ impl ThreadFilter {
         let count = listed.len();
         let (number, ending) = (if count == 0 { "No".to_owned() } else { count.to_string() }, if count == 1 { "" } else { "s" });
         match self {
-            Self::Open if count == 0 => "All resolved".to_owned(),
             Self::Open => format!("{number} open comment{ending}"),
             Self::Yours if is_reviewer && count == 1 => "Your comment".to_owned(),
             Self::Yours if is_reviewer && count > 1 => format!("Your {count} comments"),

@@ -22,7 +22,14 @@ pub struct DisagreeForm {
 
 impl DisagreeForm {
     pub fn new(thread: ThreadId) -> Self {
-        Self { thread, words: FieldDraft::new(format!("disagree {thread}"), String::new()), asked: RwSignal::new(false) }
+        let typed = expect_context::<MarginState>().typed_disagreement;
+        let words = FieldDraft::new(format!("disagree {thread}"), String::new());
+        Effect::new(move || {
+            if let Some((_, text)) = typed.get().filter(|(of, text)| *of == thread && words.text.with_untracked(|own| own != text)) {
+                words.text.set(text);
+            }
+        });
+        Self { thread, words, asked: RwSignal::new(false) }
     }
 
     pub fn is_open(self) -> bool {
@@ -43,10 +50,14 @@ impl DisagreeForm {
         if asked.get_untracked() {
             input.on_load(move |_| focus_field(input));
         }
+        let set_words = move |text: String| {
+            words.set(text.clone());
+            margin.typed_disagreement.set(Some((thread, text)));
+        };
         let close = move |is_sent: bool| {
             let typed = words.text.get_untracked();
             closed.run(is_sent);
-            words.discard();
+            set_words(String::new());
             asked.set(false);
             if is_sent {
                 margin.post(Act::Answer { thread, outcome: Outcome::Disagree, changes: ChangeChoice::default() }, typed, toasts);
@@ -68,7 +79,7 @@ impl DisagreeForm {
                     node_ref=input
                     prop:value=words.text
                     on:focus=move |_| asked.set(true)
-                    on:input=move |event| words.on_input(event)
+                    on:input=move |event| set_words(event_target_value(&event))
                 ></textarea>
             </label>
             <p class="muted small">"Your comment will not block the merge. Your words stay on the design, with your name."</p>
