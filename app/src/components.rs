@@ -14,7 +14,7 @@ mod threads;
 mod ui;
 mod why;
 
-pub use disagreement::disagreement_view;
+pub use disagreement::{disagreement_view, disagreement_words};
 pub use document::diff_view::{DiffBody, DiffView};
 pub use document::marks::served_marks;
 pub use document::mount_point::MountPoint;

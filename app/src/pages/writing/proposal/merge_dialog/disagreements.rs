@@ -2,16 +2,10 @@
 
 use leptos::prelude::*;
 use model::decision::Disagreement;
-use model::invisible::spell_out;
 
-use crate::components::Avatar;
+use crate::components::disagreement_words;
 
 pub(super) fn disagreement_list(all: &[Disagreement]) -> Option<AnyView> {
-    let row = |one: &Disagreement| {
-        let (person, heading, words) = (one.by.clone(), one.heading(), spell_out(&one.words));
-        let reason = one.overruling().map(|reason| view! { <p class="muted">{spell_out(&reason)}</p> });
-        view! { <li><Avatar person size="small"/> <div><p><strong>{heading}</strong> " " {words}</p> {reason}</div></li> }.into_any()
-    };
-    let rows: Vec<AnyView> = all.iter().map(row).collect();
+    let rows: Vec<AnyView> = all.iter().map(|one| view! { <li>{disagreement_words(one, None)}</li> }.into_any()).collect();
     (!rows.is_empty()).then(|| view! { <ul class="plain merge-disagreements" aria-label="Disagreements">{rows}</ul> }.into_any())
 }
