@@ -8,12 +8,17 @@ use model::sentence::truncate_quote;
 use model::thread::Conclusion;
 use sqlx::PgConnection;
 
+use crate::Result;
+use crate::blocking::run_cpu;
+
 /// Returns how these threads ended at their merge, or would end at a merge now. The words are plain text.
 ///
 /// It leaves out praise and what was asked after the merge. It compares no texts: see [`Conclusion::with_change`].
-pub(crate) async fn load_endings(db: &mut PgConnection, threads: &[ThreadId]) -> sqlx::Result<HashMap<ThreadId, Conclusion>> {
+pub(crate) async fn load_endings(db: &mut PgConnection, threads: &[ThreadId]) -> Result<HashMap<ThreadId, Conclusion>> {
     let points = db::threads::load_point_facts(db, threads).await?;
-    Ok(points.into_iter().map(|(thread, facts)| (thread, in_plain_words(facts.conclude()))).collect())
+    let endings: Vec<(ThreadId, Conclusion)> = points.into_iter().map(|(thread, facts)| (thread, facts.conclude())).collect();
+    let length = endings.iter().map(|(_, one)| one.opening.len() + one.answer.len()).sum();
+    run_cpu(length, move || endings.into_iter().map(|(thread, one)| (thread, in_plain_words(one))).collect()).await
 }
 
 fn in_plain_words(conclusion: Conclusion) -> Conclusion {

@@ -24,8 +24,9 @@ impl Service {
         if outcome == Some(Outcome::Risk) {
             text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
         }
-        if outcome == Some(Outcome::Disagree) {
-            text_fields::limited("body", &render::strip_markup(body), model::decision::MAX_WORDS)?;
+        if outcome == Some(Outcome::Disagree) && !body.trim().is_empty() {
+            let words = render::strip_markup(markdown_fields::required("body", body)?);
+            text_fields::limited("body", &words, model::decision::MAX_WORDS)?;
         }
         match outcome.filter(|_| body.trim().is_empty()) {
             Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),

@@ -8,12 +8,12 @@ use model::ids::ThreadId;
 use model::thread::{Conclusion, Ending};
 
 use super::words::FirstWords;
-use crate::Service;
 use crate::discussion::threads::endings::load_endings;
+use crate::{Result, Service};
 
 impl Service {
     /// It includes the points whose starter then disagreed, because the disagreement has only one side's words.
-    pub(super) async fn list_declined(&self, row: &DecisionRow) -> sqlx::Result<Vec<DeclinedPoint>> {
+    pub(super) async fn list_declined(&self, row: &DecisionRow) -> Result<Vec<DeclinedPoint>> {
         let mut threads = super::threads_of(row);
         if threads.is_empty() {
             return Ok(Vec::new());

@@ -8,6 +8,7 @@ use model::ids::{ProposalId, ThreadId};
 use model::thread::{Conclusion, Ending};
 use sqlx::PgConnection;
 
+use crate::Result;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::endings::load_endings;
 
@@ -18,7 +19,7 @@ pub(super) struct Conclusions {
 }
 
 impl Conclusions {
-    pub(super) async fn load(db: &mut PgConnection, proposal: ProposalId) -> sqlx::Result<Self> {
+    pub(super) async fn load(db: &mut PgConnection, proposal: ProposalId) -> Result<Self> {
         let mut rows = db::threads::list_by_proposal(&mut *db, proposal, MAX_OPEN_THREADS).await?;
         rows.retain(|row| row.proposal.is_some() && row.kind.is_point());
         rows.sort_by_key(|row| (row.created, row.id));

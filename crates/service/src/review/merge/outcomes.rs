@@ -88,15 +88,30 @@ async fn validate(change: &mut Change, context: &ProposalContext, given: &Thread
         return Ok(outcome);
     }
     let (person, date) = person_and_date(given)?;
-    if db::context::filter_eligible_reviewers(&mut *change.tx, context.proposal, &[person]).await?.is_empty() {
-        return Err(Error::invalid("outcomes", "Give each follow-up to a team member who can comment on this design."));
-    }
     let due = Some(date.to_string());
     // A date that was agreed earlier may have passed since.
-    if due != default.due && db::review_requests::resolve_due_day(&mut *change.tx, context.team, date, change.at).await?.past {
-        return Err(Error::invalid("outcomes", "A follow-up’s date is in the past. Choose today or later."));
-    }
+    let new_date = (due != default.due).then_some(date);
+    check_follow_up(change, context, "outcomes", person, new_date).await?;
     Ok(ThreadOutcome { person: Some(person), due, ..outcome })
+}
+
+/// Refuses a person who cannot take a follow-up, and a date in the past. The refusal names the input's `field`.
+pub(super) async fn check_follow_up(
+    change: &mut Change,
+    context: &ProposalContext,
+    field: &'static str,
+    person: AccountId,
+    date: Option<Date>,
+) -> Result<()> {
+    if db::context::filter_eligible_reviewers(&mut *change.tx, context.proposal, &[person]).await?.is_empty() {
+        return Err(Error::invalid(field, "Give each follow-up to a team member who can comment on this design."));
+    }
+    if let Some(date) = date
+        && db::review_requests::resolve_due_day(&mut *change.tx, context.team, date, change.at).await?.past
+    {
+        return Err(Error::invalid(field, "A follow-up’s date is in the past. Choose today or later."));
+    }
+    Ok(())
 }
 
 fn person_and_date(follow_up: &ThreadOutcome) -> Result<(AccountId, Date)> {

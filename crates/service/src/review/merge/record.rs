@@ -7,6 +7,7 @@ use model::ids::{RiskId, ThreadId};
 use platform::clock::fresh_id;
 
 use super::PreparedMerge;
+use crate::Result;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::endings::load_endings;
@@ -19,7 +20,7 @@ pub(super) async fn decision(
     summary: &str,
     open: &[ThreadRow],
     outcomes: &[ThreadOutcome],
-) -> sqlx::Result<()> {
+) -> Result<()> {
     let PreparedMerge { context, newest, gate_input, version } = merge;
     let mut authors = db::authors::list_up_to(&mut *change.tx, context.proposal, newest.seq).await?;
     let tokens = db::history::list_writing_tokens(&mut *change.tx, context.proposal).await?;
@@ -61,7 +62,7 @@ pub(super) async fn decision(
     };
     db::decisions::insert(&mut change.tx, new).await?;
     let endings = load_endings(&mut change.tx, &threads).await?;
-    db::decisions::save_resolved_threads(&mut change.tx, (context.design, *version), &endings, MAX_OPEN_THREADS).await
+    Ok(db::decisions::save_resolved_threads(&mut change.tx, (context.design, *version), &endings, MAX_OPEN_THREADS).await?)
 }
 
 fn risk(thread: &ThreadRow) -> OpenRisk {

@@ -12,6 +12,7 @@ use platform::clock::fresh_id;
 use rooms::document::{Damaged, Document};
 
 use super::PreparedMerge;
+use super::outcomes::check_follow_up;
 use super::tasks::{self, OpenTask};
 use crate::blocking::run_cpu;
 use crate::change::Change;
@@ -59,12 +60,7 @@ async fn validate(change: &mut Change, context: &ProposalContext, given: &TaskFo
     let Some((person, due)) = given.person.zip(parse_date("tasks", &given.due)?) else {
         return Err(Error::invalid("tasks", "Choose a person and a date for each follow-up."));
     };
-    if db::context::filter_eligible_reviewers(&mut *change.tx, context.proposal, &[person]).await?.is_empty() {
-        return Err(Error::invalid("tasks", "Give each follow-up to a team member who can comment on this design."));
-    }
-    if db::review_requests::resolve_due_day(&mut *change.tx, context.team, due, change.at).await?.past {
-        return Err(Error::invalid("tasks", "A follow-up’s date is in the past. Choose today or later."));
-    }
+    check_follow_up(change, context, "tasks", person, Some(due)).await?;
     Ok(due.to_string())
 }
 
