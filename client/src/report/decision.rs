@@ -73,7 +73,7 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
         Some(state(overview, detail)),
         progress(&standing.standing),
         current_summary.as_ref().map(|one| detail.entry(&wording::later_summary(current, one))),
-        detail.entries("Newest amendment. Nobody has said what holds as a whole since", leading.iter().map(|one| amendment(*number, one))),
+        detail.entries("Newest amendment (the summary of the whole design is older)", leading.iter().map(|one| amendment(*number, one))),
         earlier_summary.map(|one| detail.entry(&wording::later_summary("Earlier summary, which may no longer hold, as of", one))),
         decision.as_ref().map(|decision| detail.entry(&first_decision(decision, is_amended))),
         refusal.as_ref().map(|refusal| refused(refusal, detail)),

@@ -10,7 +10,7 @@ pub enum Occasion {
     Merge,
 }
 
-/// It has none of their words.
+/// Tells a token that answers are waiting, without quoting them, because drafts are private.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnsentAnswers {
     pub count: usize,
