@@ -130,7 +130,7 @@ prove fuzz bash make/fuzz.sh "$((20 * times))"
 prove slowest cargo run --release -p architecture --example slowest -- "$((120 * times))"
 prove typist env QUORUM_TYPIST_MINUTES="${QUORUM_TYPIST_MINUTES:-$((6 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
 prove restructuring env QUORUM_GAMES="${QUORUM_GAMES:-$((60 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=restructuring TIMES=1
-prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((2 * times))}" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
+prove walks env QUORUM_WALKS="${QUORUM_WALKS:-$((2 * times))}" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=walk TIMES=1
 
 long sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
 long writes rust ONLY= SUITE="make prove ONLY=writes" -- --test server

@@ -238,7 +238,7 @@ test('the views of merged and closed proposals are accessible', { tag: '@prove' 
   await auditPages(sample.page, DONE)
 })
 
-test('phone-only menus and panels are accessible', async ({ sample }) => {
+test('phone-only menus and panels are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, PHONE, [390])
 })
 

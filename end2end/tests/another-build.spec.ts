@@ -21,7 +21,9 @@ async function reload(page: Page): Promise<void> {
 
 // Nothing of a restricted design is stored on the device, so its words must reach the new server from the old page.
 for (const isRestricted of [false, true]) {
-  test(`unsent work in ${isRestricted ? 'a restricted' : 'an open'} design survives a server of another build`, async ({ servers }) => {
+  test(`unsent work in ${isRestricted ? 'a restricted' : 'an open'} design survives a server of another build`, {
+    tag: isRestricted ? '@prove' : [],
+  }, async ({ servers }) => {
     const { server, gateway } = await servers.startBehindGateway()
     server.insertAccount('ann@example.org', 'Ann')
     server.command('team', 'create', '--slug', 'payments', '--name', 'Payments', '--admin', 'ann@example.org')

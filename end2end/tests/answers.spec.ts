@@ -16,7 +16,7 @@ sequenceDiagram
 `
 const STOCK = '```architecture\ndatabase stock backup none\nqueue jobs\nflow "Count" clerk -> stock, clerk ~> jobs ~> packer\n```\n'
 
-test('a sequence diagram starts a model, an author answers and accepts, and a reviewer suggests', async ({ team }) => {
+test('a sequence diagram starts a model, an author answers and accepts, and a reviewer suggests', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const { proposal } = await team.restClient(email).createDesign('Buy', `${SHOP}\n## Stock\n\n${STOCK}`)
   const address = `/teams/${team.slug}/designs/1/proposals/1`

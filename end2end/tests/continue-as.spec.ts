@@ -7,7 +7,7 @@ import { bar, createDesign, editor, hydrated, saved, sendForReview, submitReview
 import { collectErrors, expect, test } from '../fixtures/quorum.ts'
 import { setUp } from '../fixtures/setups/sample.ts'
 
-test('a visitor reviews their own design as Jonas, merges it and removes the sample', async ({ servers }) => {
+test('a visitor reviews their own design as Jonas, merges it and removes the sample', { tag: '@prove' }, async ({ servers }) => {
   test.slow()
   const server = await servers.start()
   const context = await servers.newContext({ baseURL: server.url })

@@ -1,7 +1,7 @@
 // An admin corrects an imported design on its page.
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
-test('an imported design opens its PDF, is corrected, and its import is undone', async ({ team }) => {
+test('an imported design opens its PDF, is corrected, and its import is undone', { tag: '@prove' }, async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
   await page.goto(`/teams/${team.slug}/import`)
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: /^Choose.* zip/ }).click()])

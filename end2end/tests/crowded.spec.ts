@@ -32,7 +32,7 @@ test('the checks take two lines a thing, and fit the window', async ({ team }) =
   expect(await checks.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0)
 })
 
-test('Send names each reviewer once, keeps its button in view, and remembers the due date', async ({ team }) => {
+test('Send names each reviewer once, keeps its button in view, and remembers the due date', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const names = ['Bo', 'Cy', 'Di', 'Fay', 'Gus', 'Hal', 'Ivy', 'Jo'].map((name) => `${name} Reviewer`)
   for (const name of names) team.addMember(name)

@@ -13,7 +13,7 @@ const TEXT = `${LEDGER}\n${'Filler.\n\n'.repeat(30)}## Retries\n\nA repeated pay
 const WEEKEND = 'After a long weekend a batch came back on day five.'
 const [SIZE, DISK] = ['Entries have no size limit', `The disk fills twice as fast, see https://example.org/${'disk_'.repeat(12)}`]
 
-test('a design is decided with risks and amended twice, and a newcomer learns what holds and why', async ({ team }) => {
+test('a design is decided with risks and amended twice, and a newcomer learns what holds and why', { tag: '@prove' }, async ({ team }) => {
   const [ann, fay] = [await team.signInAs('Ann'), await team.signInAs('Fay', 'commenter')]
   const [api, reviewer] = [team.restClient(ann.email), team.restClient(fay.email)]
   const { page } = ann

@@ -11,7 +11,7 @@ test('two rounds on diagrams, with a mouse and keys', async ({ team }) => {
   await playDiagramRounds(team, rita.email, new MouseUser(rita.page))
 })
 
-test('two rounds on diagrams, on a phone', async ({ team, browser }) => {
+test('two rounds on diagrams, on a phone', { tag: '@prove' }, async ({ team, browser }) => {
   const [rita, errors] = [await team.signInAs('Rita', 'commenter'), [] as string[]]
   const storageState = await rita.context.storageState()
   const phone = await browser.newPage({

@@ -6,7 +6,7 @@ import { RestClient } from '../fixtures/clients/program.ts'
 import { hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, collectErrors, expect, PASSWORD, test } from '../fixtures/quorum.ts'
 
-test('an admin adds a webhook, learns why it fails, and sends a delivery again', async ({ servers }) => {
+test('an admin adds a webhook, learns why it fails, and sends a delivery again', { tag: '@prove' }, async ({ servers }) => {
   let status = 404
   const ids: unknown[] = []
   const receiver = http.createServer((request, response) => {

@@ -2,7 +2,7 @@
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { hydrated, openDetails } from '../fixtures/pages/proposal.ts'
 
-test('a label filters designs and applies its merge rules', async ({ team }) => {
+test('a label filters designs and applies its merge rules', { tag: '@prove' }, async ({ team }) => {
   const [ed, ada] = [await team.signInAs('Ed'), await team.signInAs('Ada Admin', 'admin')]
   const api = team.restClient(ed.email)
   for (const title of ['Ledger', 'Cache']) await api.createDesign(title, `# ${title}\n`)

@@ -5,7 +5,7 @@ import { hydrated } from '../fixtures/pages/proposal.ts'
 /** Returns the title and Markdown of a design with these architecture lines. */
 const designWith = (title: string, ...lines: string[]): [string, string] => [title, ['# ' + title, '', '```architecture', ...lines, '```', ''].join('\n')]
 
-test('a component is found across designs, with its current and proposed dependants', async ({ team }) => {
+test('a component is found across designs, with its current and proposed dependants', { tag: '@prove' }, async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const { page } = ann
   await page.goto(`/teams/${team.slug}`)

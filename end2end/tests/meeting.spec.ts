@@ -16,7 +16,7 @@ const POINTS = [
 const TEXT = `# Keys\n\n${FILLER}## Storage\n\nIt needs a second index.\n\n${FILLER}## Failures\n\nA key is released after 60 seconds.\n\n${FILLER}## Cleaning\n\nA job drops old partitions.\n\n${FILLER}`
 const PROPOSAL = '/teams/pay/designs/1/proposals/1'
 
-test('three people hold a meeting across two server processes', async ({ servers }) => {
+test('three people hold a meeting across two server processes', { tag: '@prove' }, async ({ servers }) => {
   const [first, second] = await servers.startTwo()
   const errors: string[] = []
   const proposal = await sendDesign(first)

@@ -4,7 +4,7 @@ import { expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/pages/groups.ts'
 import { hydrated, openChecks, sendForReview } from '../fixtures/pages/proposal.ts'
 
-test('a group that owns a section is asked automatically, and one member approves for it', async ({ team }) => {
+test('a group that owns a section is asked automatically, and one member approves for it', { tag: '@prove' }, async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
   const rita = { name: 'Rita Reviewer', email: team.addMember('Rita Reviewer', 'commenter') }
   const sam = await team.signInAs('Sam Second', 'commenter')

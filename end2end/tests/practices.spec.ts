@@ -45,7 +45,7 @@ test('a new service answers its questions, and its architecture contradicts one'
   await expect(practices).toContainText('6 of 11 answered')
 })
 
-test('an admin writes a template with a checklist, and a design starts from it', async ({ team }) => {
+test('an admin writes a template with a checklist, and a design starts from it', { tag: '@prove' }, async ({ team }) => {
   const { page } = await team.signInAs('Ada', 'admin')
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)

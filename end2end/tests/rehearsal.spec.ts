@@ -13,7 +13,7 @@ flow "Pay" web -> ledger
 \`\`\`
 `
 
-test('switching off the database shows which flow stops, and can be saved as an exhibit', async ({ team }) => {
+test('switching off the database shows which flow stops, and can be saved as an exhibit', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Shop', TEXT)
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)

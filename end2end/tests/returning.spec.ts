@@ -83,7 +83,9 @@ test('the outline reaches a late heading of a long text, although the heights ab
   expect((await hands.screen.expectSeen(page.getByRole('heading', { name: 'Last' }))).y).toBeLessThan(200)
 })
 
-test('an unfinished review opens where its reviewer stopped, and a search hit at the line that it quoted', async ({ team }) => {
+test('an unfinished review opens where its reviewer stopped, and a search hit at the line that it quoted', { tag: '@prove' }, async ({
+  team,
+}) => {
   const [ann, { page, email, context }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita')]
   const code = `retry(${'argument, '.repeat(30)})\n${'retry()\n'.repeat(80)}retry until the ledger answers`
   const { proposal } = await ann.createDesign('Payments', `${DESIGN}\n\`\`\`\n${code}\n\`\`\`\n`)

@@ -1,14 +1,14 @@
 // Two review rounds on a long design: ten points are made, answered, and checked with one key each.
-import { EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { open, openReview } from '../fixtures/setups/review.ts'
 import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/stories/rounds.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/pages/user.ts'
 
-for (const [how, User, design, isVariant] of [
-  ['with a mouse', MouseUser, EVERY_VARIANT ? FULL_DESIGN : LONG_DESIGN, false],
-  ['by keyboard alone', KeyboardUser, LONG_DESIGN, true],
+for (const [how, User, design] of [
+  ['with a mouse', MouseUser, FULL_DESIGN],
+  ['by keyboard alone', KeyboardUser, LONG_DESIGN],
 ] as const) {
-  test(`two rounds without leaving the page, ${how}`, { tag: isVariant ? '@prove' : [] }, async ({ team }) => {
+  test(`two rounds without leaving the page, ${how}`, { tag: '@prove' }, async ({ team }) => {
     test.slow()
     const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
     await playTwoRounds(team, ann.email, new User(ann.page), new User(rita.page), design)

@@ -30,7 +30,7 @@ async function write(hands: Hands, field: Locator, words: string): Promise<void>
   await hands.type(words)
 }
 
-test('a design says where it stands, from its merge to its end', async ({ team }) => {
+test('a design says where it stands, from its merge to its end', { tag: '@prove' }, async ({ team }) => {
   const [ada, fay] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Fay', 'editor')]
   const [author, reviewer] = [team.restClient(ada.email), team.restClient(fay.email)]
   const { page } = ada
