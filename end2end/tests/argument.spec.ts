@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { decision, mergeDialog } from '../fixtures/pages/merge.ts'
 import { peopleField } from '../fixtures/pages/picker.ts'
 import { button, card, confirmed } from '../fixtures/pages/points.ts'
-import { hydrated } from '../fixtures/pages/proposal.ts'
+import { bar, hydrated } from '../fixtures/pages/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { Member } from '../fixtures/stories/member.ts'
 
@@ -31,6 +31,7 @@ const AT_LENGTH = `${OBJECTION} Each job is an insert, two updates and a delete,
 When the queue backs up, it slows the checkout that fills it. I would use SQS, which somebody else keeps awake for.`
 const REASON = 'At three times our peak it used 9% of the primary. We look again in April.'
 const DISAGREEMENT = 'We double every year, so 9% will not last.'
+const WORDS_FIELD = 'What should the decision say?'
 const PAUSE = 'Payouts can pause for 90 seconds at most.'
 const REMARK = 'Nearly there.'
 const SUMMARY = 'Jobs move to a table, so that a job commits with its data.'
@@ -86,11 +87,22 @@ test('two reviewers disagree, one gives way, and a newcomer finds the argument',
     const declined = await jonas.openCard(OBJECTION)
     await expect(declined.locator('.point-check button')).toHaveText(['Satisfied', 'Disagree, but go ahead', 'Not yet'])
     await jonas.use(button(declined, 'Disagree, but go ahead'))
-    await jonas.type(DISAGREEMENT)
+    await jonas.type(DISAGREEMENT.slice(0, 20))
     await audit(jonas.page)
-    await jonas.use(button(declined, 'Disagree, but go ahead'))
+
+    // The review's form has the same words, and only the keys from inside them send them.
+    const form = jonas.page.getByRole('region', { name: 'Your review', exact: true })
+    await jonas.click(bar(jonas.page).getByRole('button', { name: 'Finish review' }), { moves: true })
+    await jonas.click(form.getByRole('radio', { name: 'Approve' }))
+    await jonas.page.keyboard.press('ControlOrMeta+Enter')
+    await expect(form.getByLabel(WORDS_FIELD)).toHaveValue(DISAGREEMENT.slice(0, 20))
+    await jonas.fill(form.getByLabel(WORDS_FIELD), DISAGREEMENT)
+    await expect(declined.getByLabel(WORDS_FIELD)).toHaveValue(DISAGREEMENT)
+    await jonas.press('ControlOrMeta+Enter', { moves: true })
     await confirmed(jonas.page)
-    await expect(declined.locator('.point-line')).toContainText('Disagreed')
+    await expect(form).toContainText(`You disagree. ${DISAGREEMENT}`)
+    await jonas.press('Escape', { moves: true })
+    await expect(declined.locator('li.comment')).toContainText([OBJECTION, REASON, 'Disagree, but go ahead'])
     await jonas.finishList('Approve')
   })
 

@@ -135,7 +135,9 @@ fn render_form(
     let on_submit = move |event: SubmitEvent| {
         if !event.default_prevented() {
             event.prevent_default();
-            if let Some(fields) = encode_fields(&event) {
+            // Ctrl Enter submits a form even while its button is disabled.
+            let is_blocked = has_shortcut && event_target::<HtmlFormElement>(&event).matches(":has([type=submit]:disabled)") == Ok(true);
+            if !is_blocked && let Some(fields) = encode_fields(&event) {
                 submit.run(fields);
             }
         }
