@@ -1,6 +1,6 @@
 //! A thread's collapsed reply box.
 
-use leptos::ev::SubmitEvent;
+use leptos::ev::{MouseEvent, SubmitEvent};
 use leptos::html::{Details, Textarea};
 use leptos::prelude::*;
 use leptos::web_sys::Element;
@@ -11,6 +11,7 @@ use super::actions::key_if_active;
 use crate::components::forms::field::has_words;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
+use crate::components::ui::focus::focus_after_render;
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{CommentField, FieldDraft, Toasts, comment_words, lacks_picture};
 use crate::editor::focus_element;
@@ -31,6 +32,7 @@ impl ReplyBoxState {
         let here = |active: Element| active.tag_name() == "BODY" || fold.contains(Some(active.as_ref()));
         let here = document().active_element().is_none_or(here);
         fold.set_open(false);
+        self.open.set(false);
         focus_element(fold.query_selector("summary").ok().flatten().filter(|_| here));
     }
 }
@@ -50,10 +52,23 @@ pub(super) fn ReplyBox(
     });
     // Stays mounted once opened, so that typed text is not lost.
     let wanted = Memo::new(move |before| before == Some(&true) || fold.open.get());
-    let toggled = move |_| fold.open.set(fold.element.get_untracked().is_some_and(|fold| fold.open()));
+    let toggled = move |_| {
+        let is_open = fold.element.get_untracked().is_some_and(|fold| fold.open());
+        if is_open != fold.open.get_untracked() {
+            fold.open.set(is_open);
+        }
+    };
+    // The browser reports a toggle in a later task, and keys that are typed before it would be lost.
+    let open_at_once = move |event: MouseEvent| {
+        if let Some(element) = fold.element.get_untracked().filter(|element| !element.open()) {
+            event.prevent_default();
+            element.set_open(true);
+            fold.open.set(true);
+        }
+    };
     view! {
         <details class="reply" node_ref=fold.element on:toggle=toggled>
-            <summary data-key=key_if_active("r")>"Reply"</summary>
+            <summary data-key=key_if_active("r") on:click=open_at_once>"Reply"</summary>
             <Show when=move || wanted.get()><ReplyForm thread fold/></Show>
         </details>
     }
@@ -101,12 +116,11 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         let Some(text_input) = text_input.get().filter(|_| fold.open.get()) else { return };
         let restored = fold.restored.get_value();
         fold.restored.set_value(false);
-        // The form is not in the document until the next frame.
-        request_animation_frame(move || {
-            if !restored {
-                focus_element(Some(text_input.into()));
-            }
-        });
+        match (restored, text_input.is_connected()) {
+            (true, _) => {}
+            (false, true) => focus_element(Some(text_input.into())),
+            (false, false) => focus_after_render(move || Some(text_input.into())),
+        }
     });
     view! {
         <form class="thread-form" on:submit=submit on:keydown=submit_on_enter>
