@@ -31,7 +31,7 @@ const AT_LENGTH = `${OBJECTION} Each job is an insert, two updates and a delete,
 When the queue backs up, it slows the checkout that fills it. I would use SQS, which somebody else keeps awake for.`
 const REASON = 'At three times our peak it used 9% of the primary. We look again in April.'
 const DISAGREEMENT = 'We double every year, so 9% will not last.'
-const WORDS_FIELD = 'What should the decision say?'
+const WORDS_FIELD = 'Why do you disagree?'
 const PAUSE = 'Payouts can pause for 90 seconds at most.'
 const REMARK = 'Nearly there.'
 const SUMMARY = 'Jobs move to a table, so that a job commits with its data.'

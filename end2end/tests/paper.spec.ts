@@ -59,6 +59,6 @@ test('print identifies the text and hides the side panels', { tag: '@prove' }, a
     await hydrated(page)
     await page.emulateMedia({ media: 'print' })
     await expect(page.getByRole('main').getByText(which).filter({ visible: true }).first()).toBeVisible()
-    await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'Nothing left to do' })).toHaveCount(0)
+    await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'All were met' })).toHaveCount(0)
   }
 })

@@ -36,7 +36,7 @@ pub fn loaded_marks(text: impl Fn() -> ExplainedText + Send + Sync + 'static) ->
 pub fn mark_label(mark: &PassageMark) -> Option<AnyView> {
     let (icon, heading, ending, words) = match &mark.answer {
         _ if mark.has_open_question => ("circle-help", "Open question", None, mark.words.as_ref()?),
-        Some(answer) => ("check", "Answered", Some(answer.by.signature()), &answer.body),
+        Some(answer) => ("check", "Answered", Some(format!("by {}", answer.by.signature())), &answer.body),
         None => ("history", "Why?", mark.ending.clone(), mark.words.as_ref()?),
     };
     let words = spell_out(words);

@@ -14,7 +14,9 @@ pub fn GatePanel(
     #[prop(optional)]
     past: bool,
 ) -> impl IntoView {
-    let headline = gate_headline(&gate);
+    let is_clear = gate.requirements.iter().all(|requirement| requirement.state >= RequirementStatus::Met);
+    // A record may have open tasks and follow-ups, so it must not say that nothing is left to do.
+    let headline = if past && is_clear { "All were met".to_owned() } else { gate_headline(&gate) };
     // Unmet requirements come first.
     gate.requirements.sort_by_key(|requirement| requirement.state);
     let open = gate.requirements.partition_point(|requirement| requirement.state < RequirementStatus::Met);
@@ -30,7 +32,7 @@ pub fn GatePanel(
     };
     view! {
         <section class="gate" aria-label="Things left" tabindex="-1" data-met=(open == 0).to_string()>
-            <h2 class:aside=!past>{if past { "Things left at the merge" } else { "Things left" }}</h2>
+            <h2 class:aside=!past>{if past { "Rules at the merge" } else { "Things left" }}</h2>
             {body}
         </section>
     }

@@ -43,7 +43,11 @@ pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl I
     let id = thread.with_untracked(|thread| thread.id);
     let outcome = move || {
         thread.with(|thread| match (state.get(), thread.suggestion.as_ref().map(|suggestion| suggestion.state)) {
-            _ if thread.is_note() => format!("Revision {}", thread.revision.unwrap_or_default()),
+            _ if thread.is_note() => match thread.comments.len().saturating_sub(1) {
+                0 => format!("Revision {}", thread.revision.unwrap_or_default()),
+                1 => "1 reply".into(),
+                replies => format!("{replies} replies"),
+            },
             (PointState::Drafted(outcome), _) => {
                 let other = thread.drafted_answer().filter(|answer| !answer.mine).map(|answer| format!("{} · ", answer.by.name));
                 format!("{}{} · not sent", other.unwrap_or_default(), outcome.label())

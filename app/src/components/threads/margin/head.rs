@@ -58,8 +58,8 @@ fn FilterMenu(counter: Memo<Option<String>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let heading = move || {
         let has_only_notes = margin.threads.with(|all| !all.is_empty() && all.iter().all(Thread::is_note));
-        let filter = if has_only_notes { ThreadFilter::All } else { margin.filter.get() };
-        counter.get().unwrap_or_else(|| margin.listed.with(|listed| filter.heading(listed, margin.user.is_reviewer.get())))
+        let counted = || margin.listed.with(|listed| margin.filter.get().heading(listed, margin.user.is_reviewer.get()));
+        counter.get().unwrap_or_else(|| if has_only_notes { "Note to reviewers".into() } else { counted() })
     };
     let choice = move |(filter, name): (ThreadFilter, &'static str)| {
         let count = move || margin.threads.with(|all| all.iter().filter(|thread| filter.matches(thread, margin.round.get())).count());

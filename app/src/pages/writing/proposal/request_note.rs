@@ -43,7 +43,7 @@ pub(super) fn RequestCard(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoV
         let is_only_note = !html.is_empty() && sections.is_empty() && due.is_none();
         let open_note = move |_| ctx.margin.newest_note().into_iter().for_each(|note| ctx.margin.show_card(note));
         let reply = (!html.is_empty())
-            .then(|| view! { <button type="button" class="button compact drawer-only" on:click=open_note>"Show replies"</button> });
+            .then(|| view! { <button type="button" class="button compact drawer-only" on:click=open_note>"Discuss"</button> });
         let via = via_token(by.via.clone());
         let link = |(index, (heading, anchor)): (usize, (String, String))| {
             view! { {(index > 0).then_some(", ")} <a href=format!("#{anchor}")>{heading}</a> }

@@ -71,7 +71,7 @@ impl DisagreeForm {
         };
         view! {
             <label class="field">
-                <span class="label">"What should the decision say?"</span>
+                <span class="label">"Why do you disagree?"</span>
                 <textarea
                     class="input"
                     required=true

@@ -28,6 +28,8 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
         threads.with(|all| all.iter().filter(is_unchecked).map(describe).collect::<Vec<_>>())
     });
     let has_declined = Memo::new(move |_| !declined.with(Vec::is_empty));
+    let has_stated = move || threads.with(|all| all.iter().filter_map(Thread::disagreement).any(|one| one.mine));
+    let has_other_place = Memo::new(move |_| has_declined.get() || has_stated());
     let stated = move || {
         let own: Vec<String> =
             threads.with(|all| all.iter().filter_map(Thread::disagreement).filter(|one| one.mine).map(plain_words).collect());
@@ -43,7 +45,7 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
             </div>
         </Show>
         {stated}
-        <AddedDisagreement has_declined/>
+        <AddedDisagreement has_other_place/>
     }
     .into_any()
 }
@@ -88,9 +90,9 @@ fn DeclinedRow(declined: Declined, writing: RwSignal<Vec<ThreadId>>) -> impl Int
     .into_any()
 }
 
-/// For a reviewer who has no declined comment to disagree in.
+/// For a reviewer who has no declined comment to disagree in, and has not disagreed yet.
 #[component]
-fn AddedDisagreement(has_declined: Memo<bool>) -> impl IntoView {
+fn AddedDisagreement(has_other_place: Memo<bool>) -> impl IntoView {
     let (words, asked) = (expect_context::<ProposalPageContext>().own_disagreement, RwSignal::new(false));
     let ask = move |_| {
         asked.set(true);
@@ -98,7 +100,7 @@ fn AddedDisagreement(has_declined: Memo<bool>) -> impl IntoView {
     };
     let button = move || {
         view! {
-            <Show when=move || !has_declined.get()>
+            <Show when=move || !has_other_place.get()>
                 <div class="line"><button type="button" class="button quiet compact" on:click=ask>"Add a disagreement…"</button></div>
             </Show>
         }
