@@ -36,6 +36,7 @@ mod sentences;
 mod structure;
 mod terms;
 mod text_map;
+mod wide_rows;
 
 /// Everything that the renderer treats specially.
 const PIECES: &[&str] = &[
