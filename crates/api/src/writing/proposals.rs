@@ -33,6 +33,10 @@ operations! {
     /// Renders one of a proposal's texts. The live text includes only committed edits.
     ReadProposal { proposal: ProposalId, side: ComparisonSide } -> RenderedText, rpc: "/rpc/proposals/read", continue_as: true;
 
+    /// Renders the editor's text, which may be ahead of the server's, as the live text is rendered. Changes nothing.
+    RenderEditorText { proposal: ProposalId, text: String } -> RenderedText,
+        rpc: "/rpc/proposals/render", typescript: true, continue_as: true, limit: Text;
+
     /// Compares two of a proposal's texts, and marks the sections that the caller has viewed.
     CompareSides {
         proposal: ProposalId,

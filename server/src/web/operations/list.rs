@@ -185,6 +185,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::proposals::MergeRevisionOnly>(),
     Entry::of::<api::proposals::ReadProposal>(),
     Entry::of::<api::proposals::RefreshProposal>(),
+    Entry::of::<api::proposals::RenderEditorText>(),
     Entry::of::<api::proposals::ReopenProposal>(),
     Entry::of::<api::proposals::RestoreRevision>(),
     Entry::of::<api::proposals::SendForReview>(),

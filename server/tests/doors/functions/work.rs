@@ -112,6 +112,7 @@ fn proposals_read() -> Vec<Row> {
     vec![
         function("proposals/get", Read, "shows Kestrel ledger", |ids| form(&[("team", &ids.slug), ("design", "1"), ("number", "1")])),
         function("proposals/read", Read, "shows written twice", |ids| form(&[("proposal", &ids.proposal), ("side", "live")])),
+        function("proposals/render", Read, "shows Unsaved words", |ids| form(&[("proposal", &ids.proposal), ("text", "Unsaved words")])),
         function("proposals/compare", Read, "shows written twice", |ids| {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])
         }),

@@ -27,6 +27,7 @@ export interface Operations {
   "pictures/replace": { input: ReplacePicture; output: number };
   "proposals/candidates": { input: FindCandidates; output: Array<Candidate> };
   "proposals/get": { input: GetProposal; output: ProposalPage };
+  "proposals/render": { input: RenderEditorText; output: RenderedText };
   "readers/stored": { input: ListStoredAccess; output: Array<StoredAccess> };
   "reviews/board": { input: GetReviewBoard; output: ReviewBoard };
   "sample/continue_as": { input: ContinueAs; output: null };
@@ -1100,6 +1101,9 @@ export type RememberChoices = {
   /** The paths of files that become no design unless somebody asks. */
   skipped: Array<string>;
 };
+
+/** Renders the editor's text, which may be ahead of the server's, as the live text is rendered. Changes nothing. */
+export type RenderEditorText = { proposal: ProposalId; text: string };
 
 /** A rendered snapshot of a text. */
 export type RenderedText = {

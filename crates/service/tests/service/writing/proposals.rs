@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use api::designs::{ArchiveDesign, CreateProposal, GetHistory, RenameDesign};
 use api::proposals::{
-    CloseProposal, CompareSides, FindCandidates, GetProposal, HoldProposal, MergeProposal, ReadProposal, ReopenProposal, RestoreRevision,
-    SendToAddresses,
+    CloseProposal, CompareSides, FindCandidates, GetProposal, HoldProposal, MergeProposal, ReadProposal, RenderEditorText, ReopenProposal,
+    RestoreRevision, SendToAddresses,
 };
 use db::log::{Batch, append};
 use model::account::Caller;
@@ -57,6 +57,10 @@ async fn the_accepted_revision_and_live_texts_can_each_be_read(db: PgPool) {
     let live = read(ComparisonSide::Live).await.unwrap();
     assert!(live.html.contains("Later.") && live.seq == Some(2));
     assert_eq!(live.headings.len(), 1);
+    let render = async |text: &str| world.service.call(&world.vi, RenderEditorText { proposal, text: text.into() }).await.unwrap().html;
+    assert_eq!(render("# Ledger\n\nLater.\n").await, live.html);
+    let unsaved = render("Unsaved, like D-1.").await;
+    assert!(unsaved.contains("Unsaved") && !unsaved.contains("/designs/1"), "only the stored text's references are looked up");
     assert!(matches!(read(ComparisonSide::Revision(9)).await, Err(AppError::NotFound(_))));
 }
 
