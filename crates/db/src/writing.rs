@@ -7,6 +7,7 @@ pub mod context;
 pub mod documents;
 pub mod field_drafts;
 pub mod log;
+pub mod move_reports;
 pub mod proposals;
 pub mod returned_edits;
 pub mod stored;

@@ -13,7 +13,7 @@
 //!
 //! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`transaction.rs`).
 //!
-//! A page also reports which text it has moved, so that colleagues' edits and comments can follow (`room/moving.rs`).
+//! A page also reports which text it has moved, so that colleagues' edits, comments and authorship can follow (`room/moving.rs`).
 //!
 //! The end of a writing session, a restore and a large deletion each save a checkpoint for the history.
 //!
@@ -75,6 +75,7 @@ pub mod wire;
 pub use event::{AnchorRanges, ResolvedRanges};
 pub use limits::Limits;
 pub use model::anchor::AnchorRange;
+pub use moves::{Origin, Origins};
 pub use peer::{CloseReason, Peer, PeerIdentity, PeerSink};
 pub use reconcile::IncomingVersion;
 pub use server_edit::{RangeReplacement, ServerEdit, TextChange};

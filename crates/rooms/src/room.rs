@@ -210,7 +210,7 @@ impl Room {
             }
             self.flush();
             self.flush_audience();
-            self.move_anchors().await;
+            self.store_moves().await;
             self.shared_seq.store(self.seq, Ordering::Relaxed);
         }
     }

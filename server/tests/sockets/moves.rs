@@ -1,4 +1,6 @@
-//! Message 104: a page reports moved text. The server passes the report on, and moves the anchors inside.
+//! Message 104: a page reports moved text. The server passes the report on, moves the anchors inside, and stores the report.
+
+mod stored;
 
 use api::threads::{ListThreads, StartThread};
 use model::thread::{Anchor, Kind, NewThread, ThreadTarget};

@@ -22,7 +22,7 @@ operations! {
         text: ComparisonSide,
     } -> RestoreResult, rpc: "/rpc/timeline/restore", continue_as: true;
 
-    /// Returns the authors of a passage of the live text (at most 1,000 spans), largest share first.
+    /// Returns the authors of a passage of the live text (at most 10,000 spans), largest share first.
     GetPassageAuthors { proposal: ProposalId, passage: Vec<ClientSpan> } -> Vec<Authorship>,
-        rpc: "/rpc/timeline/who_wrote", typescript: true, continue_as: true;
+        rpc: "/rpc/timeline/who_wrote", typescript: true, continue_as: true, limit: LongForm;
 }

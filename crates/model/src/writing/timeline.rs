@@ -72,11 +72,13 @@ pub struct RestoreResult {
     pub before: Option<ComparisonSide>,
 }
 
-/// A span of text written by one Yjs client.
+/// Characters that one Yjs client inserted in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClientSpan {
     pub client: u64,
+    /// The clock of the first character.
+    pub clock: u32,
     /// The length in UTF-16 units.
     pub units: u32,
 }
@@ -94,6 +96,8 @@ pub enum TextOrigin {
     PutBack,
     /// It comes from this person's accepted suggestion.
     Suggested(Person),
+    /// It was moved here or brought back with Undo, and its writer is not known.
+    Moved,
     /// It comes from the accepted text.
     Accepted,
     /// It has not reached the server yet, or its author's account is deleted.

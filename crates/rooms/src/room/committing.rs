@@ -110,6 +110,7 @@ impl Room {
                 self.applied_causes.insert(cause.clone(), self.seq);
             }
         }
+        self.moves.committed.extend(entry.report.take().map(|report| *report));
         entry.answer(&Ok(self.seq));
         for deferred in self.queue.mark_committed() {
             self.deliver(deferred, self.seq);
@@ -246,6 +247,7 @@ impl Room {
         self.needs_reload = false;
         self.final_text = None;
         self.remote.reset_to(self.seq);
+        self.moves.is_stale = true;
         let whole = self.document.encoded().map_err(|_| RoomError::Damaged)?;
         self.deletions = Deletions::new(whole.clone());
         // Peers that sent sync step 1 need a response, or they never consider themselves synced.

@@ -133,6 +133,7 @@ impl Room {
                 return;
             }
             if self.queue.is_empty() {
+                self.store_moves().await;
                 return self.save_checkpoint(None);
             }
             match timeout_at(deadline, commit_outcome(&mut self.pending_commit)).await {

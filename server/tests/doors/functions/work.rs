@@ -155,7 +155,7 @@ fn timeline() -> Vec<Row> {
         function("timeline/point", Read, "shows Revision 1", |ids| form(&[("proposal", &ids.proposal), ("text[revision]", "1")])),
         function("timeline/restore", Write, "conflict not-open", |ids| form(&[("proposal", &ids.merged), ("text", "1")])),
         function("timeline/who_wrote", Read, "shows unknown", |ids| {
-            Body::Json(json!({ "proposal": ids.proposal, "passage": [{ "client": 1, "units": 3 }] }))
+            Body::Json(json!({ "proposal": ids.proposal, "passage": [{ "client": 1, "clock": 0, "units": 3 }] }))
         }),
     ]
 }

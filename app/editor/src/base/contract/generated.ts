@@ -204,9 +204,11 @@ export type Change = { from: number; to: number; insert: string };
 /** Changes the caller's password and ends their other sessions. */
 export type ChangePassword = { current: string; new: string; revoke_tokens: boolean };
 
-/** A span of text written by one Yjs client. */
+/** Characters that one Yjs client inserted in a row. */
 export type ClientSpan = {
   client: number;
+  /** The clock of the first character. */
+  clock: number;
   /** The length in UTF-16 units. */
   units: number;
 };
@@ -1679,7 +1681,7 @@ export type TextEvent =
 export type TextFile = { path: string; text: string };
 
 /** How a span of text got into the proposal. */
-export type TextOrigin = "wrote" | "brought" | "put_back" | { suggested: Person } | "accepted" | "unknown";
+export type TextOrigin = "wrote" | "brought" | "put_back" | { suggested: Person } | "moved" | "accepted" | "unknown";
 
 /** A thread and its comments. */
 export type Thread = {

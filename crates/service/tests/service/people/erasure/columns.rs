@@ -142,6 +142,7 @@ const IMPERSONAL: &str = "
     landed: cause
     members: role
     merge_groups: head posted
+    move_reports: origins report
     outgoing_mail: label state topic
     overrides: requirement
     owners: label
