@@ -42,7 +42,9 @@ pub(crate) async fn resolve_mentions(db: impl PgExecutor<'_>, team: TeamId, part
 
 /// Returns the team's people and groups whose name follows an `@` in a text.
 pub(crate) async fn find_mentionables(db: impl PgExecutor<'_>, team: TeamId, text: &str) -> sqlx::Result<Vec<Mentionable>> {
-    if text.contains('@') { db::mentions::find_mentioned(db, team, text).await } else { Ok(Vec::new()) }
+    // A Japanese keyboard types the wide sign.
+    let text = text.replace('＠', "@");
+    if text.contains('@') { db::mentions::find_mentioned(db, team, &text).await } else { Ok(Vec::new()) }
 }
 
 impl Change {

@@ -2,10 +2,11 @@
 import type { ChangeSet, ChangeSpec, EditorState, Transaction, TransactionSpec } from "@codemirror/state";
 
 import { writeAddress } from "../../../../markdown/formatting/link.ts";
+import { URL_END } from "../../../../markdown/syntax/bare-url.ts";
 import { escapesFor, treeUpTo } from "./escapes.ts";
 import { hiddenSpans, unescaped } from "../../../preview/visible/spans.ts";
 
-const ADDRESS = /https?:\/\/[^\s<>"`[\]|]+/g;
+const ADDRESS = new RegExp(String.raw`https?://(?:(?!${URL_END})[^\s<>"\x60[\]|])+`, "gu");
 /** The punctuation of the sentence, which the server leaves out of an address too. */
 const TRAILING = /(\\?[?!.,:;*_~'])*$/;
 
