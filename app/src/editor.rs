@@ -200,9 +200,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = openDialog)]
     pub fn open_dialog(dialog: &web_sys::HtmlDialogElement);
 
-    /// Returns whether a key is a single character pressed outside any field, menu or dialog.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isSingleKey)]
-    pub fn is_single_key(event: &web_sys::KeyboardEvent) -> bool;
+    /// Returns the shortcut that a key stands for, if it is a single character pressed outside any field, menu or dialog.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = singleKey)]
+    pub fn single_key(event: &web_sys::KeyboardEvent) -> Option<String>;
 
     /// Returns whether a key was pressed a moment ago.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isTyping)]
