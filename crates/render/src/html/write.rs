@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use self::direction::Direction;
 use crate::drawings::diagrams::drawing::{Drawing, MAX_SCANNED_BYTES};
 use crate::drawings::diagrams::part::parts_attribute;
 use crate::html::escape;
@@ -66,8 +67,8 @@ pub struct Writer<'o, 'a> {
     pub scan_budget: usize,
     /// Whether the next tag also carries the offsets of its only run.
     is_run: bool,
-    /// For each open block, whether it runs from right to left.
-    rtl: Vec<bool>,
+    /// One for each open block.
+    directions: Vec<Direction>,
 }
 
 impl<'o, 'a> Writer<'o, 'a> {
@@ -81,7 +82,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             cell_span: None,
             scan_budget: MAX_SCANNED_BYTES,
             is_run: false,
-            rtl: Vec::new(),
+            directions: Vec::new(),
         }
     }
 
@@ -120,14 +121,8 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes a block's opening tags.
     pub fn open(&mut self, block: &Block<'_>) {
-        let around = self.rtl.last() == Some(&true);
-        // Rows have no direction of their own, so that the columns keep one order.
-        let own = if matches!(block.kind, BlockKind::Root | BlockKind::Row(_)) || block.kind.tag_name() == "tr" {
-            None
-        } else {
-            direction::is_rtl(block)
-        };
-        self.rtl.push(own.unwrap_or(around));
+        let around = self.directions.last().copied().unwrap_or_default();
+        self.directions.push(around.of_child(block));
         match &block.kind {
             BlockKind::Root | BlockKind::Plain => {}
             BlockKind::Paragraph => self.tag("p", "", block),
@@ -164,7 +159,7 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes a block's closing tags.
     pub fn close(&mut self, block: &Block<'_>) {
-        self.rtl.pop();
+        self.directions.pop();
         let tags = match &block.kind {
             BlockKind::Root | BlockKind::Plain | BlockKind::Rule => "",
             BlockKind::Paragraph => "</p>",
@@ -236,9 +231,10 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Returns the `dir` attribute of the innermost open block, if its direction differs from its parent's.
     fn dir(&self) -> &'static str {
-        match self.rtl[..] {
-            [true] | [.., false, true] => " dir=\"rtl\"",
-            [.., true, false] => " dir=\"ltr\"",
+        let mut open = self.directions.iter().rev().map(|direction| direction.is_rtl);
+        match (open.next().unwrap_or(false), open.next().unwrap_or(false)) {
+            (true, false) => " dir=\"rtl\"",
+            (false, true) => " dir=\"ltr\"",
             _ => "",
         }
     }

@@ -9,6 +9,7 @@ mod addresses;
 mod compare;
 mod corpus;
 mod diagrams;
+mod directions;
 mod enclosures;
 mod excerpts;
 mod first_sentence;

@@ -4,6 +4,7 @@ import { Decoration } from "@codemirror/view";
 
 import { BreakWidget } from "../../preview/inline/widgets.ts";
 import { isSourceRow, shownRange } from "../caret.ts";
+import { type BlockDirection, blockDirection } from "../../../markdown/elements/block-direction.ts";
 import { type Cell, signsIn, type TextRange } from "../../../markdown/table/cells.ts";
 import { type CellPosition, type Grid, RULE } from "../../../markdown/table/grid.ts";
 import { HiddenWidget, MissingCellWidget } from "./widgets.ts";
@@ -24,6 +25,7 @@ export interface RowContext {
   caret: CellPosition | null;
   /** Where suggestions begin and end, in order. */
   suggested: readonly number[];
+  table: BlockDirection;
 }
 
 const hidden = Decoration.replace({ widget: new HiddenWidget() });
@@ -40,7 +42,7 @@ const AROUND_WIDGETS = { endSide: Decoration.widget({ widget: new HiddenWidget()
 const AROUND_PIPE = { endSide: hidden.endSide };
 
 export function drawRow(context: RowContext, number: number, into: Drawing): void {
-  const { state, grid, widths, caret } = context;
+  const { state, grid, widths, caret, table } = context;
   const line = grid.line(number);
   if (isSourceRow(state, grid, number)) return void into.inner.push(sourceLine.range(line.from));
   if (number === RULE) return void into.inner.push(ruleLine.range(line.from), hidden.range(line.from, line.to));
@@ -65,7 +67,9 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
   row.cells.forEach((cell, column) => {
     const isLast = column === row.cells.length - 1;
     const to = isLast ? row.to : cell.outer.to + 1;
-    const mark = Decoration.mark({ inclusive: true, attributes: cellAttributes(grid, { row: number, column }) });
+    const dir = blockDirection(state, cell, table);
+    const attributes = { ...cellAttributes(grid, { row: number, column }), ...(dir !== table.direction && { dir }) };
+    const mark = Decoration.mark({ inclusive: true, attributes });
     into.cells.push(Object.assign(mark, shownRange(state, cell).to < to ? AROUND_PIPE : AROUND_WIDGETS).range(from, to));
     drawCell(context, cell, { from, to }, into);
     from = to;

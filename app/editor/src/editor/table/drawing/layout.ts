@@ -5,7 +5,7 @@ import { BlockWrapper, Decoration, type DecorationSet, EditorView, ViewPlugin, t
 
 import { hasFocus } from "../../basics/focus.ts";
 import { suggestedEdits } from "../../preview/blocks/marked.ts";
-import { isRtl } from "../../preview/scan/scan-direction.ts";
+import { blockDirection, outermost } from "../../../markdown/elements/block-direction.ts";
 import { caretCell } from "../caret.ts";
 import type { TextRange } from "../../../markdown/table/cells.ts";
 import { type Drawing, drawRow } from "./draw-row.ts";
@@ -95,9 +95,11 @@ class GridLayout {
         state.doc.lineAt(Math.max(grid.from, view.viewport.from)),
         state.doc.lineAt(Math.min(grid.to, view.viewport.to)),
       ];
+      const around = outermost(state, grid.from);
+      const dir = blockDirection(state, grid.line(0), around);
       for (let line = first.number; line <= last.number; line++) {
         drawRow(
-          { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested },
+          { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested, table: { ...around, direction: dir } },
           grid.rowAt(state.doc.line(line).from),
           drawing,
         );
@@ -105,7 +107,7 @@ class GridLayout {
       const overlay = state.facet(gridOverlay).flatMap((draw) => draw(state, grid, { from: first.from, to: last.to }, widths));
       drawing.inner.push(...overlay);
       this.#hasOverlay ||= overlay.length > 0;
-      const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir: isRtl(grid.line(0).text) ? "rtl" : "ltr" };
+      const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir };
       boxes.push(BlockWrapper.create({ tagName: "div", attributes }).range(first.from, last.to));
     }
     this.cells = Decoration.set(drawing.cells, true);

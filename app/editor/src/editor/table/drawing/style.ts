@@ -37,7 +37,9 @@ export const gridStyle = EditorView.theme({
     outlineOffset: "-2px",
     cursor: "text",
   },
-  ".cm-cell:nth-child(1 of .cm-cell)": { borderInlineStart: LINE },
+  // A cell that runs against its table has its sides swapped.
+  ".cm-cell[dir]": { borderInlineStart: LINE, borderInlineEnd: "none" },
+  ".cm-cell:nth-child(1 of .cm-cell)": { borderInline: LINE },
   ".cm-row-head > .cm-cell": { borderBlockStart: LINE, backgroundColor: "var(--surface-sunken)", fontWeight: "600" },
   ".cm-cell > .tok-string2": { color: "inherit" },
   ".cm-cell-centre": { textAlign: "center" },
