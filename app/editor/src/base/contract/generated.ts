@@ -449,6 +449,7 @@ export type Facts = {
   text_hash: string;
   /** A field's title, the first heading and a feature's name, as far as it has them. */
   titles: [string | null, string | null, string | null];
+  heading_place: HeadingPlace;
   number: number | null;
   /** Such as `KEP-3866`. */
   name: string | null;
@@ -559,6 +560,14 @@ export type Heading = {
   text: string;
   /** The `id` of its element. */
   anchor: string;
+};
+
+/** Where a text's first heading stands, which tells a title from the heading of a section. */
+export type HeadingPlace = {
+  /** Neither prose nor a feature's name stands above it. */
+  is_first: boolean;
+  /** It has level 1, and no later heading has. */
+  is_only: boolean;
 };
 
 /** A notice that something changed. */
