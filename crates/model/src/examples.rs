@@ -54,6 +54,7 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         next: None,
         left_out: None,
         moved_edits: None,
+        restore: None,
         rest: None,
         awaited: Vec::new(),
         byline: crate::next_step::Byline::default(),

@@ -52,6 +52,7 @@ pub mod log;
 pub mod merge;
 mod metrics;
 mod moves;
+mod past_text;
 mod peer;
 pub mod presence;
 mod queue;
@@ -59,6 +60,7 @@ pub mod reconcile;
 mod registry;
 mod remote_changes;
 mod remote_message;
+mod removal;
 mod room;
 mod roster;
 pub mod scan;
@@ -213,6 +215,11 @@ impl Rooms {
         // If the database is unavailable the room keeps its state. That is safe because each append checks the state itself.
         let Ok(head) = db::log::find_head(&self.0.db, document).await else { return };
         self.notify_if_open(document, |reply| RoomEvent::State(head.map(|head| head.state), asked_at, reply)).await;
+    }
+
+    /// Makes a room store what it has learnt about recent large deletions, and waits until it has. It also does so every few seconds.
+    pub async fn correct_history(&self, document: ProposalId) {
+        self.notify_if_open(document, RoomEvent::CorrectHistory).await;
     }
 
     /// Makes a room apply what other rooms have appended to its log, before it answers the next request.

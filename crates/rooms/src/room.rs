@@ -32,6 +32,7 @@ use super::{RoomError, Rooms, log, wire};
 
 mod audience;
 mod committing;
+mod deletion_entries;
 mod deletions;
 mod final_text;
 mod maintenance;
@@ -196,6 +197,7 @@ impl Room {
                 _ = tick.tick() => {
                     self.renew_audience();
                     self.presence.expire(Instant::now());
+                    self.correct_entries().await;
                     if self.run_maintenance() && self.shared.unregister_if_idle(self.id, events) {
                         return RoomExit::Idle;
                     }
@@ -248,6 +250,11 @@ impl Room {
             }
             RoomEvent::HeadAdvanced(seq) => {
                 self.record_remote_head(seq);
+                Ok(())
+            }
+            RoomEvent::CorrectHistory(reply) => {
+                self.correct_entries().await;
+                let _ = reply.send(());
                 Ok(())
             }
             RoomEvent::Access(account, access, reply) => {

@@ -202,9 +202,6 @@ operations! {
         answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
 
-    /// Restores the live text to a revision, as an ordinary edit that can be undone. Role: editor. Conflicts: `held`, `read-only`.
-    RestoreRevision { proposal: ProposalId, revision: i32 } -> (), rpc: "/rpc/proposals/put_back", continue_as: true;
-
     /// Changes an open proposal's title, and before the first merge its design's. Role: editor.
     #[derive(ToSchema)]
     #[schema(as = ProposalTitle, description = "A proposal's new title.")]

@@ -5,8 +5,9 @@ use sqlx::postgres::types::PgInterval;
 use sqlx::{PgConnection, PgExecutor};
 use time::OffsetDateTime;
 
-use crate::history;
+use crate::deletions::DeletionEntry;
 use crate::history::NewHistoryRow;
+use crate::{deletions, history};
 
 /// A document's text at one point in its log.
 #[derive(Clone, Debug)]
@@ -47,7 +48,7 @@ pub enum Replacement {
     /// An older text. Has the history entry, still without its seq.
     Restore(NewHistoryRow),
     /// A large deletion, which began this many rows before the row that saves the text.
-    Deletion { earlier_rows: i64 },
+    Deletion { earlier_rows: i64, entry: DeletionEntry },
 }
 
 /// Stores a replaced text for good, with its history entry if it has one. `seq` is the row before the row that brought it.
@@ -67,8 +68,10 @@ pub(crate) async fn insert_replaced(
             insert_permanent(&mut *db, &checkpoint, CheckpointReason::Replaced).await?;
             history::insert(db, entry).await
         }
-        Replacement::Deletion { earlier_rows } => {
-            insert_permanent(db, &Checkpoint { seq: seq - earlier_rows, ..checkpoint }, CheckpointReason::BeforeDeletion).await
+        Replacement::Deletion { earlier_rows, entry } => {
+            let seq = seq - earlier_rows;
+            insert_permanent(&mut *db, &Checkpoint { seq, ..checkpoint }, CheckpointReason::BeforeDeletion).await?;
+            deletions::insert(db, document, seq, &entry, ended).await
         }
     }
 }

@@ -95,7 +95,7 @@ impl Room {
         if let Some(row) = &entry.row {
             self.seq += 1;
             self.tail += 1;
-            if row.replaced_text.as_ref().is_some_and(|replaced| !matches!(replaced.by, Replacement::Deletion { earlier_rows: 1.. })) {
+            if row.replaced_text.as_ref().is_some_and(|replaced| !matches!(replaced.by, Replacement::Deletion { earlier_rows: 1.., .. })) {
                 // This row's checkpoint covers the session so far, unless it holds the text from before earlier rows.
                 self.session = WritingSession::default();
             }

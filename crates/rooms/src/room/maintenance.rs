@@ -134,6 +134,7 @@ impl Room {
             }
             if self.queue.is_empty() {
                 self.store_moves().await;
+                self.correct_entries().await;
                 return self.save_checkpoint(None);
             }
             match timeout_at(deadline, commit_outcome(&mut self.pending_commit)).await {

@@ -187,7 +187,6 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::proposals::RefreshProposal>(),
     Entry::of::<api::proposals::RenderEditorText>(),
     Entry::of::<api::proposals::ReopenProposal>(),
-    Entry::of::<api::proposals::RestoreRevision>(),
     Entry::of::<api::proposals::SendForReview>(),
     Entry::of::<api::proposals::SendToAddresses>(),
     Entry::of::<api::pull_requests::CheckPullRequest>(),

@@ -143,7 +143,6 @@ fn proposals_changed() -> Vec<Row> {
         function("proposals/merge_without_rest", Write, "conflict gate-not-met", |ids| {
             form(&[("proposal", &ids.proposal), ("revision", "1")])
         }),
-        function("proposals/put_back", Write, "conflict not-open", |ids| form(&[("proposal", &ids.merged), ("revision", "1")])),
         function("proposals/close", Write, "invalid reason", |ids| form(&[("proposal", &ids.proposal), ("reason", "")])),
         function("proposals/reopen", Write, "conflict not-closed", proposal),
     ]

@@ -32,7 +32,7 @@ pub(crate) struct SideText {
     /// The pictures that it names by a path.
     pub pictures: PictureMap,
     /// Its seq in the proposal's document, for the live text and revisions.
-    seq: Option<i64>,
+    pub seq: Option<i64>,
     /// Its permanent reference, for revisions and versions.
     frozen: Option<ComparisonSide>,
 }

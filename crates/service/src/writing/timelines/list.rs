@@ -11,7 +11,8 @@ use model::ids::{AccountId, ProposalId};
 use model::page::Page;
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::timeline::{TimelineEntry, TimelineKind};
+use model::timeline::{DeletedText, TimelineEntry, TimelineKind};
+use serde::Deserialize;
 use serde_json::Value;
 
 use crate::input::keyset;
@@ -25,6 +26,7 @@ impl Handle<GetTimeline> for Service {
     async fn handle(&self, caller: &Caller, GetTimeline { proposal, after }: GetTimeline) -> Result<Page<TimelineEntry>> {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let origin = db::timeline::find_origin(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        self.rooms.correct_history(proposal).await;
         let first = after.is_none();
         let after = after.as_deref().map(keyset::parse_key).transpose()?;
         let rows = db::timeline::list(&self.db, proposal, after, PAGE_SIZE + 1).await?;
@@ -117,6 +119,11 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
             let what = if row.people.is_empty() { "The text before a large deletion" } else { "wrote this before a large deletion" };
             (what.into(), (TimelineKind::Wrote, stored, None))
         }
+        Some("large_deletion") => {
+            let deleted = DeletedText::deserialize(detail).unwrap_or_default();
+            let subject = if row.people.is_empty() { "An edit " } else { "" };
+            (format!("{subject}deleted {deleted}"), (TimelineKind::Deleted, None, stored))
+        }
         Some("accepted") => {
             let by = detail.get("by").and_then(Value::as_str).unwrap_or("a former member");
             (format!("accepted a suggestion by {by}"), (TimelineKind::Suggestion, None, None))
@@ -125,7 +132,7 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
             let event = Event::from_row(verb, detail);
             let texts = match event {
                 Event::Sent { revision } => (TimelineKind::Sent, Some(ComparisonSide::Revision(revision)), None),
-                Event::TextRestored { to, before } => (TimelineKind::PutBack, Some(to.side()), before.map(ComparisonSide::At)),
+                Event::TextRestored { to, before, .. } => (TimelineKind::PutBack, Some(to.side()), before.map(ComparisonSide::At)),
                 Event::Arrived { version, previous } => {
                     let before = ComparisonSide::Version(replaced_version(version, previous));
                     (TimelineKind::Arrived, Some(ComparisonSide::Version(version)), Some(before))

@@ -32,7 +32,7 @@ async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
     world.write(&world.cy, proposal, &TEXT.replace("twice", "often, they say")).await;
     let before = clients(&world, proposal).await;
     let cy: Vec<u64> = before.iter().copied().filter(|client| !ada.contains(client) && !brought.contains(client)).collect();
-    world.service.call(&world.di, RestoreText { proposal, text: ComparisonSide::At(1) }).await.unwrap();
+    world.service.call(&world.di, RestoreText::new(proposal, ComparisonSide::At(1))).await.unwrap();
     let di = new_clients(&world, proposal, &before).await;
     let passage: Vec<ClientSpan> = [(&brought, 10), (&ada, 20), (&cy, 30), (&di, 5), (&vec![7_u64], 1)]
         .into_iter()

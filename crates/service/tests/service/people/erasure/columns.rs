@@ -86,6 +86,7 @@ const COPIES: &str = "
     arrivals: state
     attachments: address bytes kept_file
     carried_names: key
+    checkpoints: deleted
     conflicts: passage spot theirs
     corrected_decisions: text
     comments: changes
