@@ -49,14 +49,13 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
   const row = grid.row(number);
   const hasCaret = caret?.row === number;
   // The row says which cell has the caret. A class on the cell would replace the cell's element in the middle of a click.
-  const extra = Math.max(0, row.cells.length - grid.width);
   const { from: start, to: end } = state.selection.main;
   // Selected empty cells have no text to highlight.
   const selected = row.cells.flatMap((cell, column) => {
     const isSelected = start <= cell.from && cell.to <= end && (start < cell.outer.from || end > cell.outer.to);
     return isSelected ? `; --tint-${column}: var(--selected)` : [];
   });
-  const style = `grid-template-columns: var(--suggested-columns, ${widths}); --extra: ${extra}${selected.join("")}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
+  const style = `grid-template-columns: var(--suggested-columns, ${widths})${selected.join("")}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
   const name = `cm-row${number === 0 ? " cm-row-head" : ""}${hasCaret && caret.column >= row.cells.length ? " cm-row-waits" : ""}`;
   into.inner.push(Decoration.line({ class: name, attributes: { role: "row", style } }).range(line.from));
   let from = line.from;
@@ -113,6 +112,6 @@ function cellAttributes(grid: Grid, { row, column }: CellPosition): Record<strin
     class: `cm-cell${align === undefined ? " cm-cell-extra" : align ? ` cm-cell-${align}` : ""}`,
     role: row === 0 ? "columnheader" : "cell",
     style: `outline: var(--ring-${column}); --caret: var(--ring-${column}); grid-column: var(--at-${column}); background-image: var(--tint-${column})`,
-    ...(align === undefined && { title: "Readers do not see this cell. Add a column to show it." }),
+    ...(align === undefined && { title: "This cell has no heading, so GitHub would not show it. Add a column to give it one." }),
   };
 }

@@ -69,14 +69,14 @@ class GridLayout {
     }
   }
 
-  #shapeOf(grid: Grid): Shape {
+  #shapeOf(grid: Grid, columns: number): Shape {
     const rule = grid.doc.lineAt(grid.line(0).to + 1);
     let shape = this.#shapes.find(({ at }) => rule.from <= at && at <= rule.to);
     if (!shape) {
       shape = { at: 0, id: ++this.#lastId, columns: 0, widths: [] };
       this.#shapes.push(shape);
     }
-    if (shape.columns !== grid.width) Object.assign(shape, { at: rule.to, columns: grid.width, widths: columnWidths(grid) });
+    if (shape.columns !== columns) Object.assign(shape, { at: rule.to, columns, widths: columnWidths(grid, columns) });
     return shape;
   }
 
@@ -89,7 +89,6 @@ class GridLayout {
     this.#suggested = grids.length > 0 ? suggestedNearWindow(view) : [];
     this.#hasOverlay = false;
     for (const grid of grids) {
-      const { id, widths } = this.#shapeOf(grid);
       const caret = hasFocus(state) && !state.readOnly && grid.from <= head && head <= grid.to ? caretCell(state, grid) : null;
       const [first, last] = [
         state.doc.lineAt(Math.max(grid.from, view.viewport.from)),
@@ -97,13 +96,11 @@ class GridLayout {
       ];
       const around = outermost(state, grid.from);
       const dir = blockDirection(state, grid.line(0), around);
-      for (let line = first.number; line <= last.number; line++) {
-        drawRow(
-          { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested, table: { ...around, direction: dir } },
-          grid.rowAt(state.doc.line(line).from),
-          drawing,
-        );
-      }
+      const rows = Array.from({ length: last.number - first.number + 1 }, (_, at) => grid.rowAt(state.doc.line(first.number + at).from));
+      // As in Read, a table is as wide as its widest row.
+      const { id, widths } = this.#shapeOf(grid, Math.max(grid.width, ...rows.map((row) => grid.row(row).cells.length)));
+      const context = { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested, table: { ...around, direction: dir } };
+      for (const row of rows) drawRow(context, row, drawing);
       const overlay = state.facet(gridOverlay).flatMap((draw) => draw(state, grid, { from: first.from, to: last.to }, widths));
       drawing.inner.push(...overlay);
       this.#hasOverlay ||= overlay.length > 0;
