@@ -9,13 +9,30 @@ export type Anchors = ReadonlyMap<string, number>;
 
 const HAND_MADE = /<[a-z][a-z\d]*\s(?:[^<>]{0,200}?\s)?(?:id|name)\s*=\s*["']?([^"'\s<>]+)/gi;
 
-/** Collects the anchors of a text's headings, also their former ones, and those that its HTML names. */
-export function anchorsIn(text: string): Anchors {
-  const headings = findHeadings(text).map(({ at, text: words }) => {
+export interface NamedHeading {
+  /** The start of its line. */
+  at: number;
+  words: string;
+  /** Its explicit anchor. */
+  id: string | undefined;
+  /** Its anchor, before repeats are numbered. */
+  slug: string;
+}
+
+export function namedHeadings(text: string): NamedHeading[] {
+  return findHeadings(text).map(({ at, text: written }) => {
     const end = text.indexOf("\n", at);
-    const id = HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0];
-    return { at, words: decodeEntities(words), id: id?.trim().slice(2, -1).replaceAll("\\", "") };
+    const id = HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0]
+      .trim()
+      .slice(2, -1)
+      .replaceAll("\\", "");
+    const words = decodeEntities(written);
+    return { at, words, id, slug: id ?? slug(words) };
   });
+}
+
+/** Collects the anchors of a text's headings, also their former ones, and those that its HTML names. */
+export function anchorsIn(text: string, headings = namedHeadings(text)): Anchors {
   const anchorsBy = (rule: typeof slug): Map<string, number> => byAnchor(headings.map(({ at, words, id }) => [id ?? rule(words), at]));
   const anchors = anchorsBy(slug);
   for (const { 1: name, index } of text.matchAll(HAND_MADE)) if (!anchors.has(name!)) anchors.set(name!, index);

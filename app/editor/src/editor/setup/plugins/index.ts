@@ -23,6 +23,7 @@ import { startModelButtons } from "../../architecture/start-model/button.ts";
 import { brokenLinks } from "../../links/broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
 import { printWhole } from "../../preview/print.ts";
+import { followHeadings } from "../../links/follow-headings.ts";
 import { designLinks } from "../../links/design-links.ts";
 import { loadLookups } from "../../preview/load-lookups.ts";
 import { menuStyle } from "../../controls/menu-style.ts";
@@ -64,6 +65,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText; emit?:
     printWhole,
     designLinks,
     brokenLinks,
+    source ? followHeadings(source.shared) : [],
     tableEditing,
     // The ticks' positions are read before a table's repair can move them.
     source ? [fixCrossedTicks(source.shared), reconcileTables(source.shared)] : [],
