@@ -327,6 +327,10 @@ export class SharedText {
     this.#emit(event);
   };
 
+  get isConnected(): boolean {
+    return this.#connection?.link === "open";
+  }
+
   get #syncState(): SyncState {
     const { oldest, size } = this.#ledger;
     const connection = this.#connection;

@@ -8,13 +8,13 @@ const FALLBACK_DELAY_MS = 100;
 const whenIdle: (task: () => void) => unknown = "requestIdleCallback" in globalThis ? requestIdleCallback : (task) => setTimeout(task, FALLBACK_DELAY_MS);
 
 /** Runs the tasks in order, ignoring failures. Returns a function that cancels the rest. */
-export function runWhenIdle(tasks: (() => unknown)[]): () => void {
+export function runWhenIdle(tasks: (() => unknown)[], delay = INITIAL_DELAY_MS): () => void {
   const left = [...tasks];
   const next = async () => {
     await Promise.allSettled([left.shift()?.()]);
     if (left.length > 0) whenIdle(() => void next());
   };
-  const timer = setTimeout(() => whenIdle(() => void next()), INITIAL_DELAY_MS);
+  const timer = setTimeout(() => whenIdle(() => void next()), delay);
   return () => {
     clearTimeout(timer);
     left.length = 0;

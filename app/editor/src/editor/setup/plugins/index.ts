@@ -22,7 +22,7 @@ import { moveLineKeys } from "../../moves/move-lines.ts";
 import { startModelButtons } from "../../architecture/start-model/button.ts";
 import { brokenLinks } from "../../links/broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
-import { printWhole } from "../../preview/print.ts";
+import { printAsRead } from "../../print/print-as-read.ts";
 import { followHeadings } from "../../links/follow-headings.ts";
 import { designLinks } from "../../links/design-links.ts";
 import { loadLookups } from "../../preview/load-lookups.ts";
@@ -62,7 +62,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText; emit?:
     visibleSearch,
     drawnMarks(source?.proposal ?? null),
     formattedSuggestions,
-    printWhole,
+    printAsRead(source),
     designLinks,
     brokenLinks,
     source ? followHeadings(source.shared) : [],

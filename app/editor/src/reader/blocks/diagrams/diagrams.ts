@@ -1,14 +1,13 @@
 /** Draws the diagrams of a rendered text. Only a text that has one loads this code. */
 import { adoptStyles } from "../../../base/dom/style-sheet.ts";
-import { canGrowSafely, MAX_IDLE_RENDERS } from "../enhance.ts";
+import { canGrowSafely, type Enhanced, MAX_IDLE_RENDERS } from "../enhance.ts";
 import { runWhenIdle } from "../../../base/dom/idle.ts";
 import { drawChange } from "./change.ts";
 import type { DiagramActions } from "./pointing.ts";
 import { drawInPlace, offerModelParts } from "./single.ts";
 import { STYLE } from "./style.ts";
 
-/** Returns a cleanup function. */
-export function drawDiagrams(root: HTMLElement, actions: DiagramActions): () => void {
+export function drawDiagrams(root: HTMLElement, actions: DiagramActions, idleDelay?: number): Enhanced {
   adoptStyles("diagram-parts", STYLE);
   const all = (selector: string): HTMLElement[] => [...root.querySelectorAll<HTMLElement>(selector)];
   const drawn = all("[data-change], .mermaid-source:not([data-change] *)").map((source) =>
@@ -21,9 +20,13 @@ export function drawDiagrams(root: HTMLElement, actions: DiagramActions): () => 
         () =>
           canGrowSafely(source) && show(),
     ),
+    idleDelay,
   );
-  return () => {
-    cancelIdle();
-    for (const each of [...drawn, ...models]) each.stop();
+  return {
+    finish: () => Promise.allSettled(drawn.map(({ show }) => show())),
+    stop(): void {
+      cancelIdle();
+      for (const each of [...drawn, ...models]) each.stop();
+    },
   };
 }
