@@ -180,6 +180,14 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = pasteList)]
     pub fn paste_list(event: &web_sys::Event) -> String;
 
+    /// Keeps what is typed and pasted from now on for the editor of a new design.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepEarlyInput)]
+    pub fn keep_early_input();
+
+    /// Stops that, and hands the characters to the focused field.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = returnEarlyInput)]
+    pub fn return_early_input();
+
     /// Keeps a choice in this browser. Never for users' text, which must go when they sign out.
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn remember(key: &str, value: &str);

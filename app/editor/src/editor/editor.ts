@@ -7,7 +7,7 @@ import { architectureLoader } from "./architecture/loader.ts";
 import { Binding } from "./setup/binding.ts";
 import { remoteCarets } from "../sync/presence/carets.ts";
 import { cleanInput } from "./basics/clean-text.ts";
-import { keepKeysWhileLocked } from "./typing/type-ahead.ts";
+import { enterEarlyInput, keepKeysWhileLocked } from "./typing/type-ahead.ts";
 import { typeOverLines } from "./typing/type-over.ts";
 import { MARGINS, textEditing } from "./basics/text-editing.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person, Position } from "../base/contract/contract.ts";
@@ -231,8 +231,11 @@ class Editor implements EditorHandle {
   }
 
   async #loadPlugins(): Promise<void> {
+    const isNewDesign = history.state === "new-design";
     const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts"));
     if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared, emit: this.#emit })) });
+    // Only now, because the plugins decide what Enter and a paste do.
+    if (!this.#destroyed) enterEarlyInput(this.#view, isNewDesign);
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
   }

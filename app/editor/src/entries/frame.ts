@@ -36,6 +36,7 @@ import { installContinueAs } from "../features/page/signing-in/continue-as.ts";
 import { installFolds } from "../features/page/folds.ts";
 import { installPrinting } from "../base/print/printing.ts";
 import { singleKey } from "../base/keys/single-keys.ts";
+import { keepEarlyInput, returnEarlyInput } from "../base/keys/early-input.ts";
 import { installLinkTargets } from "../markdown/anchors/link-targets.ts";
 import { sendBrowserZone } from "../features/page/browser-zone.ts";
 import { localiseTimes } from "../features/page/local-times.ts";
@@ -130,6 +131,8 @@ const quorum = {
   recall,
   pasteList,
   openDialog,
+  keepEarlyInput,
+  returnEarlyInput,
   singleKey,
   isTyping,
   margin: margin as MarginHandle,
