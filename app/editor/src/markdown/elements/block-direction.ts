@@ -3,7 +3,7 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 
 import { type Direction, directionOf, hasRtl } from "../../base/text/script.ts";
-import { declaredDirection } from "./declared-direction.ts";
+import { declaredDirection, mayRunRtl } from "./declared-direction.ts";
 
 /** Only so many UTF-16 units of a block are read, because each key reads them again. */
 const MAX_LENGTH = 10_000;
@@ -34,6 +34,7 @@ export function outermost(state: EditorState, offset: number): BlockDirection {
 
 /** Returns the direction of the text in a range that stands directly in `around`. */
 export function blockDirection(state: EditorState, block: Span, around: BlockDirection): Direction {
+  if (!mayRunRtl(state.doc)) return "ltr";
   const marked = leadingMark(state, block);
   if (marked) return marked.direction;
   if (around.isInherited) return around.direction;

@@ -3,7 +3,7 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState, Text } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
 
-import type { Direction } from "../../base/text/script.ts";
+import { type Direction, hasRtl } from "../../base/text/script.ts";
 import { type Tag, tagsIn } from "./html-tags.ts";
 
 const ATTRIBUTE = /(?:^|\s)dir\s*=\s*["']?\s*(?:rtl|ltr)/i;
@@ -16,9 +16,14 @@ interface Switch {
   direction: Direction | null;
 }
 
-/** An edit replaces only a few pieces of a text, so only those are searched again. */
-const searched = new WeakMap<Text, boolean>();
+const hasAttribute = searchFor((piece) => ATTRIBUTE.test(piece));
+const hasRtlLetter = searchFor(hasRtl);
 const switches = new WeakMap<Tree, Switch[]>();
+
+/** Whether anything in a text can run from right to left. In most texts nothing can, and a key then costs nothing more. */
+export function mayRunRtl(text: Text): boolean {
+  return hasRtlLetter(text) || hasAttribute(text);
+}
 
 /** Returns what a tag's own attribute says. */
 export function directionOfTag({ name, attributes }: Tag): Direction | null {
@@ -35,10 +40,18 @@ export function declaredDirection(state: EditorState, offset: number): Direction
   return found.findLast(({ at }) => at <= offset)?.direction ?? null;
 }
 
-function hasAttribute(text: Text): boolean {
-  const has = searched.get(text) ?? text.children?.some(hasAttribute) ?? ATTRIBUTE.test(text.toString());
-  searched.set(text, has);
-  return has;
+/** An edit replaces only a few pieces of a text, so only those are searched again. */
+function searchFor(isIn: (piece: string) => boolean): (text: Text) => boolean {
+  const searched = new WeakMap<Text, boolean>();
+  const search = (text: Text): boolean => {
+    let has = searched.get(text);
+    if (has === undefined) {
+      has = text.children?.some(search) ?? isIn(text.toString());
+      searched.set(text, has);
+    }
+    return has;
+  };
+  return search;
 }
 
 function findSwitches(state: EditorState, tree: Tree): Switch[] {

@@ -4,6 +4,7 @@ import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
 import { spellOut } from "../../../markdown/invisible/find.ts";
+import { mayRunRtl } from "../../../markdown/elements/declared-direction.ts";
 import { isDefined } from "../../../markdown/elements/definitions.ts";
 import { HEADING_ID } from "../../../markdown/anchors/heading-id.ts";
 import { decodeEntities } from "../../../markdown/elements/html-tags.ts";
@@ -26,19 +27,19 @@ export function scan(state: EditorState, from: number, to: number, touched: Scan
   const marked = (start: number, end: number): boolean => anchors.some((anchor) => hidesMark(anchor, start, end));
   const found: ScanContext = { state, from, to, touched, marked, pieces: [] };
   const [lists, tags] = [new ListLines(found), new HtmlTags(found)];
-  const directions = new LineDirections(found);
+  const directions = mayRunRtl(state.doc) ? new LineDirections(found) : null;
   syntaxTree(state).iterate({
     from,
     to,
     enter: (node) => {
-      directions.enter(node);
+      directions?.enter(node);
       if (lists.enter(node)) return undefined;
       if (tags.enter(node)) return false;
       return RULES[node.name]?.(found, node);
     },
     leave: (node) => lists.leave(node),
   });
-  directions.finish();
+  directions?.finish();
   lists.finish();
   tags.finish();
   scanEmoji(found);
