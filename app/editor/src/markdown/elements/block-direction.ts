@@ -14,6 +14,11 @@ const SKIPPED =
 const LEADING_MARK = /^(?:[\s>#|*_~+-]|\d+[.)]|\[[ x]\])*([\u200e\u200f\u061c]|&(?:rlm|lrm|#820[67]|#x200[ef]);)/i;
 const LEFT_MARK = /\u200e|lrm|8206|200e/i;
 
+/** By a block's source, because a key changes only one of the blocks on the screen. */
+const counted = new Map<string, Direction | null>();
+/** More blocks and cells than a screen shows. */
+const MAX_COUNTED = 1_000;
+
 /** The direction of a block, as the blocks inside it see it. */
 export interface BlockDirection {
   direction: Direction;
@@ -40,7 +45,9 @@ export function blockDirection(state: EditorState, block: Span, around: BlockDir
   if (around.isInherited) return around.direction;
   const source = sourceOf(state, block);
   if (around.direction === "ltr" && !hasRtl(source)) return "ltr";
-  return directionOf(proseOf(state, block.from, source)) ?? around.direction;
+  if (counted.size > MAX_COUNTED) counted.clear();
+  if (!counted.has(source)) counted.set(source, directionOf(proseOf(state, block.from, source)));
+  return counted.get(source) ?? around.direction;
 }
 
 /** Returns the direction mark that begins a block, unless it is a hidden character because no right-to-left letter follows. */
