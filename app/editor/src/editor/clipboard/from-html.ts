@@ -2,6 +2,7 @@
 import { wrapPreformatted } from "./html/code.ts";
 import { createConverter } from "./html/converter.ts";
 import { restoreCode } from "./html/find-code.ts";
+import { FORMULA_LOST } from "./html/formulas.ts";
 import { numberHeadings } from "./html/heading-numbers.ts";
 import { linkRules } from "./html/links.ts";
 import { keepMeaning } from "./html/meaning.ts";
@@ -11,9 +12,9 @@ import { parseStyled } from "./html/styles.ts";
 const convert = createConverter(linkRules);
 
 /** Converts HTML to Markdown. The HTML is parsed outside the page, so nothing in it runs or loads. */
-export function htmlToMarkdown(html: string): string {
+export function htmlToMarkdown(html: string, warn: (message: string) => void = () => {}): string {
   const body = parseStyled(html);
-  keepMeaning(body);
+  if (keepMeaning(body).has("formula")) warn(FORMULA_LOST);
   wrapPreformatted(body);
   if (isFromOffice(body)) {
     // Google Docs wraps everything in an inline element, around which Turndown would repeat the indent of the first line.

@@ -2,6 +2,7 @@
 import type TurndownService from "turndown";
 
 import { closingShift, openingShift } from "../../../markdown/formatting/flanking.ts";
+import { LITERAL } from "../../typing/markers/escapes/literal-signs.ts";
 import { isBlock, inlineStyle } from "./element.ts";
 
 /** Ordered from innermost to outermost. */
@@ -31,14 +32,29 @@ export function insertDelimiters(markdown: string): string {
 
 /** Moves delimiters to where Markdown recognises them. */
 function fixFlanking(markdown: string): string {
-  // Alternating text and placeholder runs.
-  const parts = markdown.split(/([\ufdd0-\ufdd2]+|[\ufde0-\ufde2]+)/);
-  for (let at = 1; at < parts.length; at += 2) {
-    const [left, right] = [parts[at - 1]!, parts[at + 1]!];
-    const cut = left.length + (parts[at]! < closer(0) ? openingShift(left, right) : closingShift(left, right));
-    [parts[at - 1], parts[at + 1]] = [(left + right).slice(0, cut), (left + right).slice(cut)];
+  // Text, closing placeholders, opening placeholders, text, and so on.
+  const parts = markdown.split(/(?=[\ufdd0-\ufdd2\ufde0-\ufde2])([\ufde0-\ufde2]*)([\ufdd0-\ufdd2]*)/);
+  for (let at = 1; at < parts.length; at += 3) {
+    const [left, closers, openers, right] = parts.slice(at - 1, at + 3) as [string, string, string, string];
+    const [before, after] = [left.slice(-80).replaceAll(LITERAL, ""), right.slice(0, 8).replaceAll(LITERAL, "")];
+    const closing = closers === "" ? 0 : closingShift(before, after);
+    const opening = openers === "" ? 0 : openingShift(before, after);
+    if (closers !== "" && openers !== "") {
+      // Delimiters that touch have no room to move, but a letter counts as punctuation if it is written as a character reference.
+      if (closing !== 0) parts[at + 2] = right.replace(/^./u, reference);
+      if (opening !== 0) parts[at - 1] = left.replace(/.$/u, reference);
+      continue;
+    }
+    const [text, shift] = [left + right, closing + opening];
+    // A sign moves with its mark.
+    const cut = left.length + shift + (text[left.length + shift] === LITERAL ? Math.sign(shift) : 0);
+    [parts[at - 1], parts[at + 2]] = [text.slice(0, cut), text.slice(cut)];
   }
   return parts.join("");
+}
+
+function reference(letter: string): string {
+  return `&#${letter.codePointAt(0)};`;
 }
 
 /** Styles override elements, because Google Docs wraps everything in a `b` that is not bold. */

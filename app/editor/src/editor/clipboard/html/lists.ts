@@ -1,10 +1,11 @@
 /** Turndown rules for lists and tasks. */
 import type TurndownService from "turndown";
 
+import { LITERAL } from "../../typing/markers/escapes/literal-signs.ts";
 import { inlineStyle } from "./element.ts";
 
 /** Notion writes checkboxes as text. */
-const CHECKBOX = /^\\?\[([ x])\\?\](?:\s+|$)/i;
+const CHECKBOX = new RegExp(`^\\[${LITERAL}?([ x])\\]${LITERAL}?(?:\\s+|$)`, "i");
 /** An indent that nests an item under either kind of marker. */
 const NESTED_INDENT = 3;
 

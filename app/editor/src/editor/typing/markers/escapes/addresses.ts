@@ -11,7 +11,7 @@ const ADDRESS = new RegExp(String.raw`https?://(?:(?!${URL_END})[^\s<>"\x60[\]|]
 const TRAILING = /(\\?[?!.,:;*_~'])*$/;
 
 /** Returns the edit, after a transaction and its `escapes`, that links the addresses which it wrote or ended. */
-export function linkAddresses(tr: Transaction, escapes: ChangeSet): TransactionSpec | null {
+export function linkAddresses(tr: Transaction, escapes: ChangeSet): (TransactionSpec & { changes: ChangeSet }) | null {
   const links: ChangeSpec[] = [];
   const caret = tr.isUserEvent("input.type") ? escapes.mapPos(tr.newSelection.main.head) : -1;
   const done = new Set<number>();
