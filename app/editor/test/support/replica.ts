@@ -1,4 +1,5 @@
 /** A page without an editor: a text, a caret and undo, on a socket whose frames wait until the test delivers them. */
+import { equalFlat } from "lib0/array";
 import * as Y from "yjs";
 
 import * as protocol from "../../src/sync/connection/protocol.ts";
@@ -37,6 +38,8 @@ export class Replica {
   #socket: Socket | null = null;
   #isSynced = false;
   #clipboard = "";
+  #memory: string | null = null;
+  #storedUpdates = 0;
 
   constructor(
     private client: number,
@@ -44,7 +47,7 @@ export class Replica {
     /** Another program reports nothing. */
     readonly reports = true,
   ) {
-    this.#load(null);
+    this.#load();
   }
 
   get text(): string {
@@ -69,26 +72,43 @@ export class Replica {
     [this.#socket, this.#isSynced, this.inbox, this.#outbox] = [null, false, [], []];
   }
 
-  /** The text survives in the offline copy. A page that `forgets` has lost its tab's storage. */
-  async reload(forgets = false): Promise<void> {
+  /** Closes the tab and opens another. The text survives in the offline copy. A tab that `isKilled` stores nothing at its end. */
+  async reload(isKilled = false): Promise<void> {
     await this.disconnect();
-    const saved = saveMoves(this.moves, this.#reports.splice(0));
+    if (!isKilled) {
+      this.moves.checkDoubtsNow();
+      this.#store();
+    }
+    const state = Y.encodeStateAsUpdate(this.doc);
     this.client += 10;
-    this.#load(Y.encodeStateAsUpdate(this.doc));
-    if (!forgets) this.#reports = loadMoves(this.moves, saved);
-    for (const report of this.#reports) this.moves.hear(report);
+    this.#load();
+    this.#reports = loadMoves(this.moves, this.#memory === null ? [] : [this.#memory]).reports;
+    Y.applyUpdate(this.doc, state, this);
+    this.caret = 0;
+    for (const report of [...this.#reports]) this.moves.hear(report);
+    this.#store();
+  }
+
+  /** Stores the memory if the page has edited since, as a page does after a moment. */
+  storeEdits(): void {
+    if (this.updates > this.#storedUpdates) this.#store();
+  }
+
+  #store(): void {
+    this.#storedUpdates = this.updates;
+    if (this.moves.traces.all.length > 0) this.#memory = saveMoves(this.moves, { reports: this.#reports, doubts: [] });
   }
 
   async send(count = Infinity): Promise<void> {
-    for (const frame of take(this.#outbox, count)) {
-      await this.#socket!.send(frame);
-      const sent = protocol.decode(frame);
-      if (sent.type === "move") this.#reports.shift();
-    }
+    for (const frame of take(this.#outbox, count)) await this.#socket!.send(frame);
   }
 
   receive(count = Infinity): void {
-    for (const frame of take(this.inbox, count).map(protocol.decode)) {
+    // The confirmation of a report takes no turn.
+    const news = this.inbox.splice(0).filter((frame) => !this.#confirms(protocol.decode(frame)));
+    const frames = take(news, count);
+    this.inbox.push(...news);
+    for (const frame of frames.map(protocol.decode)) {
       if (frame.type === "step-1") {
         this.#outbox.push(protocol.step2(Y.encodeStateAsUpdate(this.doc, frame.vector)), ...this.#reports.map(protocol.move));
         this.#isSynced = true;
@@ -96,7 +116,13 @@ export class Replica {
       if (frame.type === "move" && this.reports) this.moves.hear(frame.report);
       if (frame.type === "step-2" || frame.type === "update") Y.applyUpdate(this.doc, frame.update, this);
       this.moves.settle();
+      if (frame.type === "step-2") this.moves.doubts.awaitsReports = false;
     }
+  }
+
+  #confirms(frame: protocol.Incoming): boolean {
+    const at = frame.type === "move" ? this.#reports.findIndex((report) => equalFlat(report, frame.report)) : -1;
+    return at >= 0 && this.#reports.splice(at, 1).length > 0;
   }
 
   select(at: number): this {
@@ -157,13 +183,12 @@ export class Replica {
     return this;
   }
 
-  #load(state: Uint8Array | null): void {
+  #load(): void {
     this.doc = new Y.Doc();
     this.doc.clientID = this.client;
     const text = this.doc.getText("content");
     this.moves = new Moves(text);
     this.undo = new TextUndo(this.moves, { trackedOrigins: new Set([HAND]), captureTimeout: Infinity });
-    if (state) Y.applyUpdate(this.doc, state, this);
     this.moves.caret.host = { selected: () => ({ anchor: this.caret, head: this.caret }), select: ({ head }) => (this.caret = head) };
     // A report is made before its update is emitted, and must follow that update.
     const fresh: Uint8Array[] = [];
@@ -206,12 +231,14 @@ export async function settle(...replicas: Replica[]): Promise<void> {
       await replica.send();
     }
   }
-  // A page tells its user of a fault that has lasted from one check to the next.
-  for (const { moves } of [...replicas, ...replicas]) moves.checkDoubts();
+  for (const { moves } of replicas) moves.checkDoubtsNow();
 }
 
-/** Passes frames on as a room does, in this process. It has no comments, and takes every report on trust. */
-export function relay(text: string): Connect {
+/**
+ * Passes frames on as a room does, in this process. It has no comments, and takes every report on trust. A page that
+ * connects gets the `newest` reports.
+ */
+export function relay(text: string, newest = Infinity): Connect {
   const doc = new Y.Doc();
   doc.clientID = 1;
   doc.getText("content").insert(0, text);
@@ -222,12 +249,14 @@ export function relay(text: string): Connect {
   doc.on("update", (update: Uint8Array, from: unknown) => broadcast(protocol.update(update), from));
   return (inbox) => {
     inboxes.add(inbox);
-    inbox.push(protocol.step1(Y.encodeStateVector(doc)), ...reports);
+    inbox.push(protocol.step1(Y.encodeStateVector(doc)), ...reports.slice(-newest));
     const send = (bytes: Uint8Array): void => {
       const frame = protocol.decode(bytes);
       if (frame.type === "step-1") inbox.push(protocol.step2(Y.encodeStateAsUpdate(doc, frame.vector)));
       if (frame.type === "step-2" || frame.type === "update") Y.applyUpdate(doc, frame.update, inbox);
-      if (frame.type === "move") reports.push(bytes) && broadcast(bytes, inbox);
+      if (frame.type !== "move") return;
+      if (!reports.some((known) => equalFlat(known, bytes))) reports.push(bytes) && broadcast(bytes, inbox);
+      inbox.push(bytes);
     };
     return { send, close: () => void inboxes.delete(inbox) };
   };

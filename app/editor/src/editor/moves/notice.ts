@@ -4,11 +4,10 @@ import { adoptStyles } from "../../base/dom/style-sheet.ts";
 import { announce, showToast } from "../../base/dom/toast.ts";
 import type { Doubt } from "../../sync/moves/doubts.ts";
 
-const WORDS: Readonly<Record<Doubt["did"], readonly [sentence: string, label: string]>> = {
-  wrote: ["Somebody moved or removed text while you wrote in it. Check that your words are in the right place.", "You wrote"],
-  deleted: ["Somebody moved text while you edited it. What you deleted there may be back.", "You deleted"],
-  moved: ["Somebody else moved this text at the same time. Check that it stands once, and where you want it.", "You moved"],
-};
+const SENTENCE =
+  "Somebody moved or removed text while you edited it. Check that your words stand once and in the right place, and that what you deleted is gone.";
+
+const LABELS: Readonly<Record<Doubt["did"], string>> = { wrote: "You wrote", deleted: "You deleted", moved: "You moved" };
 
 /** Each line costs a search of the whole text. */
 const MAX_SOUGHT_LINES = 20;
@@ -28,17 +27,32 @@ export interface NoticeHost {
   focus(): void;
 }
 
-/** The open notice of each kind, which takes further passages, and the passages that it lists. */
-const notices = new Map<Doubt["did"], { list: HTMLElement; listed: Set<string> }>();
+interface Notice {
+  list: HTMLElement;
+  listed: Set<string>;
+  /** The label of each version of theirs. All of the user's edits in that passage stand above it. */
+  versions: Map<string, HTMLElement>;
+}
+
+/** The open notice, which takes further passages. */
+let opened: Notice | null = null;
 
 export function showDoubt({ did, own, theirs }: Doubt, handle: NoticeHost): void {
-  const { list, listed } = notices.get(did) ?? openNotice(did, handle);
-  if (listed.size === listed.add(JSON.stringify([own, theirs])).size) return;
-  const rows: [string, string][] = [[WORDS[did][1], own]];
+  opened ??= openNotice(handle);
+  const { list, listed, versions } = opened;
+  if (listed.size === listed.add(JSON.stringify([did, own, theirs])).size) return;
+  const version = versions.get(theirs);
+  if (version) {
+    version.before(...row(LABELS[did], own));
+    return;
+  }
+  list.append(...row(LABELS[did], own));
   // Two moves of one text differ only in their places.
-  if (theirs.trim() !== own.trim()) rows.push(["Their version", theirs]);
-  for (const [name, text] of rows)
-    list.append(createEl("dt", "", name), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)"));
+  if (did !== "moved" || theirs.trim() !== own.trim()) {
+    const [label, text] = row("Their version", theirs);
+    versions.set(theirs, label);
+    list.append(label, text);
+  }
   if (findOnce(handle.text(), theirs) === null) return;
   const show = button("button compact", "Show", () => {
     const at = findOnce(handle.text(), theirs);
@@ -48,6 +62,10 @@ export function showDoubt({ did, own, theirs }: Doubt, handle: NoticeHost): void
   list.lastElementChild!.append(" ", show);
 }
 
+function row(label: string, text: string): [HTMLElement, HTMLElement] {
+  return [createEl("dt", "", label), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)")];
+}
+
 /** Returns where the first of a passage's lines stands that the text has exactly once. */
 function findOnce(text: string, passage: string): number | null {
   const lines = passage.split("\n", MAX_SOUGHT_LINES).map((line) => line.trim());
@@ -55,11 +73,11 @@ function findOnce(text: string, passage: string): number | null {
   return line === undefined ? null : text.indexOf(line);
 }
 
-function openNotice(did: Doubt["did"], handle: NoticeHost): { list: HTMLElement; listed: Set<string> } {
+function openNotice(handle: NoticeHost): Notice {
   adoptStyles("versions", STYLE);
-  const [notice, body, list] = [createEl("div", "notice warning versions"), createEl("div", "", WORDS[did][0]), createEl("dl")];
+  const [notice, body, list] = [createEl("div", "notice warning versions"), createEl("div", "", SENTENCE), createEl("dl")];
   const close = button("button compact", "Close", () => {
-    notices.delete(did);
+    opened = null;
     notice.remove();
     handle.focus();
   });
@@ -68,7 +86,7 @@ function openNotice(did: Doubt["did"], handle: NoticeHost): { list: HTMLElement;
   body.append(list);
   notice.append(body, close);
   showToast(notice);
-  return notices.set(did, { list, listed: new Set() }).get(did)!;
+  return { list, listed: new Set(), versions: new Map() };
 }
 
 function button(classes: string, label: string, onClick: () => void): HTMLButtonElement {

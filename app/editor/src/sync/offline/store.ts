@@ -7,6 +7,7 @@
 import type { CopyLabel, Mode, SuggestedEdit } from "../../base/contract/contract.ts";
 import { Database } from "./database.ts";
 import { persistOnce } from "./persistence.ts";
+import { requestResult, transactionDone } from "./requests.ts";
 
 /** Update rows are merged at this count, before loading gets slow. */
 export const COMPACT_AT = 200;
@@ -15,8 +16,9 @@ const KNOWN = "known";
 const UNSENT = "unsent";
 const SUGGESTIONS = "suggestions";
 const LABELS = "labels";
-/** 1: `known` and `unsent`; 2: `suggestions` too; 3: `labels`. */
-const VERSION = 3;
+const MOVES = "moves";
+/** 1: `known` and `unsent`; 2: `suggestions` too; 3: `labels`; 4: `moves`. */
+const VERSION = 4;
 const BY_PROPOSAL = "proposal";
 /** Flushes to disk, for what may be the only copy. */
 const STRICT: IDBTransactionOptions = { durability: "strict" };
@@ -41,6 +43,13 @@ export interface SuggestionRow {
   id: string;
   /** Empty if the suggestion is withdrawn. */
   edits: SuggestedEdit[];
+}
+
+/** What one tab remembers of its edits, so that they can follow a colleague's move. */
+export interface MemoryRow {
+  proposal: string;
+  tab: string;
+  memory: string;
 }
 
 /** Identifies a copy and records its proposal's last known state. */
@@ -101,11 +110,11 @@ export class OfflineStore {
    * Creates or updates a copy's label and returns its stored content. Both share one transaction, because each round trip is slow while a page loads.
    * `written` resolves when the label is on disk.
    */
-  async labelAndLoad(proposal: string, label: CopyLabel, seen: LabelUpdate & Pick<LabelRow, "mode">): Promise<StoredCopy & { written: Promise<void> }> {
+  async labelAndLoad(proposal: string, label: CopyLabel, seen: LabelUpdate & Pick<LabelRow, "mode">): Promise<StoredCopy & { memories: MemoryRow[]; written: Promise<void> }> {
     // Picks fields by name, because the argument may be a stored row with stale extra fields.
     const { team, teamName, design, number, title } = label;
     const row = { proposal, team, teamName, design, number, title, ...seen };
-    return this.#db.run([KNOWN, UNSENT, LABELS], "readwrite", async (tx) => {
+    return this.#db.run([KNOWN, UNSENT, LABELS, MOVES], "readwrite", async (tx) => {
       const written = transactionDone(tx);
       // The failure also rejects the read below, and then no caller receives this promise.
       written.then(persistOnce, () => undefined);
@@ -118,9 +127,10 @@ export class OfflineStore {
           return after;
         });
       });
+      const memories: IDBRequest<MemoryRow[]> = tx.objectStore(MOVES).index(BY_PROPOSAL).getAll(proposal);
       // Awaited first, because a failed transaction rejects this but never resolves `labelled`.
       const rows = await loadRows(tx, proposal);
-      return { ...rows, label: await labelled, written };
+      return { ...rows, label: await labelled, memories: memories.result, written };
     });
   }
 
@@ -143,6 +153,20 @@ export class OfflineStore {
       persistOnce();
       return label.result !== undefined;
     }, STRICT);
+  }
+
+  /** Stores a tab's memory in place of those that it has taken over, if the copy is labelled. */
+  async putMemory(row: MemoryRow, replacedTabs: readonly string[]): Promise<void> {
+    const label = await this.#db.run([MOVES, LABELS], "readwrite", async (tx) => {
+      for (const tab of replacedTabs) tx.objectStore(MOVES).delete([row.proposal, tab]);
+      tx.objectStore(MOVES).put(row);
+      const found = tx.objectStore(LABELS).getKey(row.proposal);
+      // Commits now, because the page may be closing.
+      tx.commit();
+      await transactionDone(tx);
+      return found.result;
+    });
+    if (label === undefined) await this.discard(row.proposal, []);
   }
 
   /** Stores server updates if the copy is labelled. `synced` is set when they make it complete. */
@@ -193,13 +217,13 @@ export class OfflineStore {
 
   /** Removes a copy unless it has unacknowledged changes or suggestions. Returns whether it was removed. */
   async removeIfSynced(proposal: string): Promise<boolean> {
-    return this.#db.run([KNOWN, UNSENT, SUGGESTIONS, LABELS], "readwrite", async (tx) => {
+    return this.#db.run([KNOWN, UNSENT, SUGGESTIONS, LABELS, MOVES], "readwrite", async (tx) => {
       let gone = false;
       const [unsent, suggestions] = [UNSENT, SUGGESTIONS].map((name) => tx.objectStore(name).index(BY_PROPOSAL).count(proposal));
       // Requests complete in order, so both counts are ready.
       suggestions!.onsuccess = () => {
         gone = unsent!.result + suggestions!.result === 0;
-        if (gone) deleteRows(tx, KNOWN, proposal, () => tx.objectStore(LABELS).delete(proposal));
+        if (gone) deleteCopy(tx, proposal);
       };
       await transactionDone(tx);
       return gone;
@@ -208,8 +232,8 @@ export class OfflineStore {
 
   /** Removes a copy's text and label even if it has unacknowledged changes, which stay. */
   async revoke(proposal: string): Promise<void> {
-    return this.#db.run([KNOWN, LABELS], "readwrite", async (tx) => {
-      deleteRows(tx, KNOWN, proposal, () => tx.objectStore(LABELS).delete(proposal));
+    return this.#db.run([KNOWN, LABELS, MOVES], "readwrite", async (tx) => {
+      deleteCopy(tx, proposal);
       await transactionDone(tx);
     });
   }
@@ -236,9 +260,10 @@ export class OfflineStore {
     });
   }
 
-  /** Deletes unsent changes by id, because another tab may have added more. */
+  /** Deletes unsent changes by id, because another tab may have added more, and the memories, which would make them again. */
   async discard(proposal: string, ids: string[]): Promise<void> {
-    return this.#db.run(UNSENT, "readwrite", async (tx) => {
+    return this.#db.run([UNSENT, MOVES], "readwrite", async (tx) => {
+      deleteRows(tx, MOVES, proposal);
       for (const id of ids) tx.objectStore(UNSENT).delete([proposal, id]);
       await transactionDone(tx);
     }, STRICT);
@@ -330,6 +355,7 @@ async function connect(account: string, isReopen: boolean): Promise<IDBDatabase>
     }
     if (oldVersion < 2) db.createObjectStore(SUGGESTIONS, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
     if (oldVersion < 3) db.createObjectStore(LABELS, { keyPath: "proposal" });
+    if (oldVersion < 4) db.createObjectStore(MOVES, { keyPath: ["proposal", "tab"] }).createIndex(BY_PROPOSAL, "proposal");
   };
   return requestResult(request).catch((error: unknown) => {
     throw isMissing ? new Error("deleted") : error;
@@ -356,25 +382,16 @@ function changeLabel(tx: IDBTransaction, proposal: string, change: (before: Labe
   };
 }
 
+function deleteCopy(tx: IDBTransaction, proposal: string): void {
+  for (const store of [KNOWN, MOVES]) deleteRows(tx, store, proposal);
+  tx.objectStore(LABELS).delete(proposal);
+}
+
 /** Deletes a proposal's rows and then calls `then`. A row added any earlier would be deleted too. */
-function deleteRows(tx: IDBTransaction, store: string, proposal: string, then: () => void): void {
+function deleteRows(tx: IDBTransaction, store: string, proposal: string, then?: () => void): void {
   const request = tx.objectStore(store).index(BY_PROPOSAL).getAllKeys(proposal);
   request.onsuccess = () => {
     for (const key of request.result) tx.objectStore(store).delete(key);
-    then();
+    then?.();
   };
-}
-
-function requestResult<T>(request: IDBRequest<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error ?? new Error("IndexedDB refused"));
-  });
-}
-
-function transactionDone(tx: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    tx.oncomplete = () => resolve();
-    tx.onabort = () => reject(tx.error ?? new DOMException("IndexedDB gave up", "AbortError"));
-  });
 }

@@ -6,8 +6,6 @@ import type { Doubt } from "../../../src/sync/moves/doubts.ts";
 import { MoveLink } from "../../../src/sync/moves/link.ts";
 import { relay, Replica, settle } from "../../support/replica.ts";
 
-Object.assign(globalThis, { addEventListener: () => undefined, removeEventListener: () => undefined });
-
 test("a fault that outlasts the last update is told once, and the checks end", async (context) => {
   context.mock.timers.enable({ apis: ["setTimeout", "Date"] });
   const connect = relay("one\ntwo words\nthree\n");
@@ -15,12 +13,14 @@ test("a fault that outlasts the last update is told once, and the checks end", a
   await settle(ann, bo, cy);
   const doubts: Doubt[] = [];
   const link = new MoveLink(cy.moves, {
-    key: "cy",
     send: () => undefined,
+    store: () => undefined,
     isSaved: () => true,
+    isSynced: () => true,
     mayWrite: () => true,
     onDoubt: (doubt) => doubts.push(doubt),
   });
+  link.begin();
   cy.type("all ");
   await ann.drag(4, 14, 0).send();
   await bo.drag(4, 14, 20).send();
