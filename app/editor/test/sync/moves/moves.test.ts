@@ -2,33 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { relay, Replica, settle } from "../../support/replica.ts";
-
-const SECTION = "## Launch\n\nWe will not ship on Friday.\n\n";
-const OTHER = "## Risks\n\nNone.\n\n";
-const EDITED = "## Launch\n\nWe will ship on Friday at noon.\n\n";
-
-async function team(text = `${SECTION}${OTHER}End.`, reports = true): Promise<[Replica, Replica, Replica]> {
-  const connect = relay(text);
-  const people: [Replica, Replica, Replica] = [new Replica(2, connect, reports), new Replica(3, connect), new Replica(4, connect)];
-  await settle(...people);
-  return people;
-}
-
-const rangeOf = ({ text }: Replica, words: string): [number, number] => [text.indexOf(words), text.indexOf(words) + words.length];
-const erase = (person: Replica, words: string): Replica => person.begin().delete(...rangeOf(person, words));
-const after = (person: Replica, words: string): Replica => person.begin().select(rangeOf(person, words)[1]);
-const cut = (person: Replica): Replica => person.cut(0, person.text.indexOf(OTHER));
-const paste = (person: Replica): Replica => after(person, OTHER).paste();
-const edit = (person: Replica): Replica => after(erase(person, "not "), "Friday").type(" at noon");
-
-async function expectText(people: Replica[], expected: string): Promise<void> {
-  await settle(...people);
-  assert.deepEqual(
-    people.map(({ text }) => text),
-    people.map(() => expected),
-  );
-}
+import { after, cut, edit, EDITED, erase, expectText, OTHER, paste, rangeOf, SECTION, team } from "../../support/moving.ts";
+import { type Replica, settle } from "../../support/replica.ts";
 
 test("a deletion and typing follow a section that is cut and pasted, and whoever watches writes nothing", async () => {
   const [ann, bo, cy] = await team();
@@ -109,47 +84,6 @@ test("a move without a report changes nothing more, and the writer sees both ver
     { did: "deleted", own: "not", theirs },
     { did: "wrote", own: " at noon", theirs },
   ]);
-});
-
-test("a deleted sign or part of a word is shown too, also after the tab was closed", async () => {
-  const people = await team("The limit is -5 for unsafe calls.\nEnd.\n", false);
-  const [ann, bo] = people;
-  await bo.disconnect();
-  for (const letters of ["-", "un"]) erase(bo, letters);
-  await bo.reload();
-  const theirs = "The limit is -5 for unsafe calls.";
-  after(ann.cut(0, theirs.length), "End.\n").paste();
-  await settle(...people);
-  assert.deepEqual(bo.doubts, [
-    { did: "deleted", own: "-", theirs },
-    { did: "deleted", own: "un", theirs },
-  ]);
-});
-
-test("a page that gets only the last of two moves shows both versions", async () => {
-  const connect = relay(`${SECTION}${OTHER}End.`, 1);
-  const [ann, bo] = [new Replica(2, connect), new Replica(3, connect)];
-  await settle(ann, bo);
-  await bo.disconnect();
-  edit(bo);
-  after(paste(cut(ann)).cut(...rangeOf(ann, SECTION)), "End.").paste();
-  await settle(ann);
-  await settle(ann, bo);
-  assert.deepEqual(
-    bo.doubts.map(({ own }) => own),
-    ["not", " at noon"],
-  );
-});
-
-test("a killed tab's stored deletion does not outlast its Undo", async () => {
-  const people = await team();
-  const [ann, bo] = people;
-  erase(bo, "not ").storeEdits();
-  bo.undo.undo();
-  await settle(...people);
-  await bo.reload(true);
-  paste(cut(ann));
-  await expectText(people, `${OTHER}${SECTION}End.`);
 });
 
 test("a section that two people move stands once, with the edits in either copy, and whoever was overruled is told", async () => {
