@@ -6,7 +6,7 @@ export function inlineFormula(tex: string): string {
   return `$${source.replace(/\\.|\\$|\$/g, (sign) => (sign === "$" ? "\\$" : sign === "\\" ? "\\ {}" : sign))}$`;
 }
 
-/** Writes the character after a formula so that the closing dollar sign begins no amount or variable, as it would in `$x$5`. */
+/** Puts a space before the character after a formula if the closing dollar sign would begin an amount or a variable, as in `$x$5`. */
 export function keepFormulaClosed(next: string): string {
-  return /^[\dA-Z{]$/.test(next) ? `&#${next.charCodeAt(0)};` : next;
+  return /^[\dA-Z{]$/.test(next) ? ` ${next}` : next;
 }

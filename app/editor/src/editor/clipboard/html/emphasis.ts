@@ -20,14 +20,20 @@ export const emphasisRules: TurndownService.Plugin = (service) => {
   service.addRule("marks", {
     filter: ({ nodeName }) => MARKED.test(nodeName),
     replacement: (text, node) =>
-      MARKS.reduce((inside, mark, at) => (hasMark(mark, node) && !hasMark(mark, node.parentElement) ? wrap(inside, opener(at), closer(at)) : inside), text),
+      MARKS.reduce(
+        (inside, mark, at) => (hasMark(mark, node) && !hasMark(mark, node.parentElement) ? wrap(inside, opener(at), closer(at)) : inside),
+        text,
+      ),
   });
 };
 
 /** Replaces the placeholders with delimiters. Word and Google Docs split styled runs, so adjacent runs are merged first. */
 export function insertDelimiters(markdown: string): string {
   const joined = MARKS.reduce((text, _, at) => text.replace(new RegExp(`${closer(at)}( *)${opener(at)}`, "g"), "$1"), markdown);
-  return MARKS.reduce((text, { delimiter }, at) => text.replace(new RegExp(`[${opener(at)}${closer(at)}]`, "g"), delimiter), fixFlanking(joined));
+  return MARKS.reduce(
+    (text, { delimiter }, at) => text.replace(new RegExp(`[${opener(at)}${closer(at)}]`, "g"), delimiter),
+    fixFlanking(joined),
+  );
 }
 
 /** Moves delimiters to where Markdown recognises them. */
@@ -39,22 +45,27 @@ function fixFlanking(markdown: string): string {
     const [before, after] = [left.slice(-80).replaceAll(LITERAL, ""), right.slice(0, 8).replaceAll(LITERAL, "")];
     const closing = closers === "" ? 0 : closingShift(before, after);
     const opening = openers === "" ? 0 : openingShift(before, after);
-    if (closers !== "" && openers !== "") {
-      // Delimiters that touch have no room to move, but a letter counts as punctuation if it is written as a character reference.
-      if (closing !== 0) parts[at + 2] = right.replace(/^./u, reference);
-      if (opening !== 0) parts[at - 1] = left.replace(/.$/u, reference);
-      continue;
-    }
-    const [text, shift] = [left + right, closing + opening];
+    // Of two delimiters that touch, neither can move outwards. The later format is then given up, because the words matter more.
+    const isStuck = closers !== "" && openers !== "" && (closing > 0 || opening < 0);
+    if (isStuck) removePairs(parts, at + 1);
+    const text = left + right;
     // A sign moves with its mark.
-    const cut = left.length + shift + (text[left.length + shift] === LITERAL ? Math.sign(shift) : 0);
-    [parts[at - 1], parts[at + 2]] = [text.slice(0, cut), text.slice(cut)];
+    const cut = (shift: number): number => left.length + shift + (text[left.length + shift] === LITERAL ? Math.sign(shift) : 0);
+    const end = cut(closers === "" ? opening : closing);
+    const start = isStuck || openers === "" ? end : cut(opening);
+    [parts[at - 1], parts[at], parts[at + 2]] = [text.slice(0, end), closers + text.slice(end, start), text.slice(start)];
   }
   return parts.join("");
 }
 
-function reference(letter: string): string {
-  return `&#${letter.codePointAt(0)};`;
+/** Removes the opening placeholders at an index, and their partners. */
+function removePairs(parts: string[], at: number): void {
+  for (const placeholder of parts[at]!) {
+    const partner = closer(placeholder.charCodeAt(0) - opener(0).charCodeAt(0));
+    const index = parts.findIndex((part, index) => index > at && part.includes(partner));
+    if (index >= 0) parts[index] = parts[index]!.replace(partner, "");
+  }
+  parts[at] = "";
 }
 
 /** Styles override elements, because Google Docs wraps everything in a `b` that is not bold. */
