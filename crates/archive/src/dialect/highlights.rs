@@ -1,6 +1,7 @@
 //! The `==` around the words that Obsidian and Outline highlight. Standard Markdown has no highlight, so only the words stay.
 
 use super::find_in_prose;
+use crate::markup::without_marker;
 
 const MARK: &str = "==";
 
@@ -10,12 +11,11 @@ pub fn convert(text: &str) -> String {
     let mut last = 0;
     for at in find_in_prose(text, MARK) {
         let (before, after) = (text[..at].chars().next_back(), text[at + MARK.len()..].chars().next());
-        // A highlight ends with its paragraph or its cell.
-        if text[last..at].contains("\n\n") || text[last..at].contains(" | ") {
+        if leaves_block(&text[last..at]) {
             open = None;
         }
         last = at;
-        if let Some(start) = open.take_if(|_| can_close(before, after)) {
+        if let Some(start) = open.take_if(|start| can_close(before, after) && !joins_comparisons(text, *start, at)) {
             out.extend([&text[done..start], &text[start + MARK.len()..at]]);
             done = at + MARK.len();
         } else if can_open(before, after) {
@@ -23,6 +23,17 @@ pub fn convert(text: &str) -> String {
         }
     }
     out + &text[done..]
+}
+
+/// A highlight ends with its paragraph, its item or its cell.
+fn leaves_block(between: &str) -> bool {
+    let is_item = |line: &str| without_marker(line).len() < line.len();
+    between.contains("\n\n") || between.contains(" | ") || between.lines().skip(1).map(str::trim_start).any(is_item)
+}
+
+/// Only a script without spaces has a highlight right after a letter, so `статус==готов и тип==возврат` is none.
+fn joins_comparisons(text: &str, start: usize, end: usize) -> bool {
+    text[..start].ends_with(char::is_alphanumeric) && text[start..end].contains(char::is_whitespace)
 }
 
 fn can_open(before: Option<char>, after: Option<char>) -> bool {

@@ -11,8 +11,9 @@ const BREAK: &str = "\\n";
 pub fn convert(name: &str, text: &str) -> (String, Option<String>) {
     let converted = toggles::convert(&convert_diagrams(text));
     // Anybody may write `\n` and mean it, so the file must show that it is Outline's, which repeats a file's name as its heading.
-    let is_outlines = converted != text || text.lines().next().and_then(|line| line.strip_prefix("# ")) == Some(name);
-    let breaks = if is_outlines { find_breaks(&converted) } else { Vec::new() };
+    let is_certain = converted != text;
+    let is_outlines = is_certain || text.lines().next().and_then(|line| line.strip_prefix("# ")) == Some(name);
+    let breaks = if is_outlines { find_breaks(&converted, is_certain) } else { Vec::new() };
     let warning = breaks.first().map(|_| format!("“{BREAK}” was read as Outline's line break."));
     (replace_at(&converted, &breaks, BREAK, "<br>"), warning)
 }
@@ -35,7 +36,7 @@ fn convert_diagrams(text: &str) -> String {
 }
 
 /// Outline doubles a backslash that is meant as one, so a text with `\t` or `C:\new` has no breaks of Outline's.
-fn find_breaks(text: &str) -> Vec<usize> {
+fn find_breaks(text: &str, is_certain: bool) -> Vec<usize> {
     let mut escapes = find_in_prose(text, "\\");
     escapes
         .retain(|&at| text[at + 1..].starts_with(char::is_alphabetic) && (at - text[..at].trim_end_matches('\\').len()).is_multiple_of(2));
@@ -47,6 +48,8 @@ fn find_breaks(text: &str) -> Vec<usize> {
     let tables = Verbatim(parse(text).filter(|(event, _)| matches!(event, Event::Start(Tag::Table(_)))).map(|(_, bytes)| bytes).collect());
     escapes.retain(|&at| match text[at + BREAK.len()..].chars().next() {
         Some(' ') => tables.contains(at),
+        // Other people's files also begin with their name, and may say `CORP\name`.
+        Some(letter) if letter.is_lowercase() => is_certain || tables.contains(at),
         next => next.is_some_and(|sign| !"\n.,;:)\"'”’".contains(sign)),
     });
     escapes

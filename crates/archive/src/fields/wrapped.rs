@@ -62,7 +62,9 @@ fn continues_field(line: &str, next: &str) -> bool {
         || line.rsplit(' ').next().is_some_and(|last| is_among(last, CONNECTIVES))
         || (words.starts_with(char::is_lowercase) && line.len() >= MIN_LINE_BYTES)
         || (key.is_some_and(|key| TITLE_KEYS.contains(&&*key)) && line.len() >= FULL_LINE_BYTES && !words.ends_with('.'));
-    let goes_on = if is_indented { is_known || is_item } else { is_known && (is_unfinished || is_in_brackets(line)) };
+    // In front matter, `tags: x` is the next field even after the title `Ranges are [a, b)`.
+    let is_yaml = words.split_once(": ").is_some_and(|(key, _)| key.chars().all(|sign| sign.is_ascii_lowercase() || "_-".contains(sign)));
+    let goes_on = if is_indented { is_known || is_item } else { is_known && !is_yaml && (is_unfinished || is_in_brackets(line)) };
     goes_on && !starts_field(words, is_in_brackets(line)) && notices::in_line(words).is_none()
 }
 

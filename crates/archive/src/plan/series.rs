@@ -22,7 +22,7 @@ impl<'a> Series<'a> {
     pub fn new(designs: &[(&'a str, &'a str, &'a Facts)], taken: &[i32]) -> Self {
         let stems: Vec<&str> = designs.iter().map(|(_, stem, _)| *stem).collect();
         let mut by_prefix: HashMap<&str, BTreeSet<i32>> = HashMap::new();
-        for found in stems.iter().filter(|stem| !stem.starts_with('0')).filter_map(|stem| names::split(stem)) {
+        for found in stems.iter().filter(|stem| !stem.starts_with('0') || stem.contains(' ')).filter_map(|stem| names::split(stem)) {
             by_prefix.entry(found.prefix).or_default().insert(found.number);
         }
         // Among other designs, `phase-1` to `phase-3` are no series.

@@ -67,10 +67,16 @@ fn outlines_diagrams_toggles_and_highlights_become_standard_markdown() {
 
 #[test]
 fn a_backslash_and_n_are_a_line_break_only_in_a_file_of_outlines() {
-    let (text, warnings) = converted("One.md", "# One\n\nA\\nb, not \\\\n, `\\nc` or \\n.\n\n| a \\n b |\n|-|\n");
-    assert_eq!(text, "# One\n\nA<br>b, not \\\\n, `\\nc` or \\n.\n\n| a <br> b |\n|-|\n");
+    let (text, warnings) = converted("One.md", "# One\n\nA\\nB, not \\\\n, `\\nc` or \\n.\n\n| a \\n b |\n|-|\n");
+    assert_eq!(text, "# One\n\nA<br>B, not \\\\n, `\\nc` or \\n.\n\n| a <br> b |\n|-|\n");
     assert_eq!(warnings, ["“\\n” was read as Outline's line break."]);
-    for text in ["# Other\n\nA\\nb\n", "# One\n\nSee C:\\new.\n", "# One\n\nSend a\\r\\nb.\n", "# One\n\nSplit at \\n or \"\\n\".\n"] {
+    for text in [
+        "# Other\n\nA\\nB\n",
+        "# One\n\nUse CORP\\name.\n",
+        "# One\n\nSee C:\\new.\n",
+        "# One\n\nSend a\\r\\nb.\n",
+        "# One\n\nSplit at \\n or \"\\n\".\n",
+    ] {
         assert!(convert("One.md", text, &Paths::new(&[])).is_none(), "{text}");
     }
 }
@@ -81,6 +87,8 @@ fn equals_and_plus_signs_that_are_no_markup_stay() {
         "If a == b or c==d, pin x==1.2 and y==2, so a ==> b <== c. Write \"==\" or \"==\".",
         "Ledger\n======\n\n[a](https://example.org/?t===a==) <a title=\" ==b== \"> $a ==b== c$\n",
         "It is ==1.\n\nSo is YQ==\n",
+        "- requests ==2.31\n- key: YQ==\n",
+        "状态==成功 且 类型==退款, статус==готов и тип==возврат",
         "+++\ntitle = 'a'\n+++\n\nA\n\n+++\n\nB\n\n+++\n",
         "```\n+++\na\n+++\n```\n\n+++ b/file\nc\n+++\nd\n",
     ] {
