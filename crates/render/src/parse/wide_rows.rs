@@ -5,6 +5,9 @@ use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
+/// The parser fills up short rows with at most this many cells, and misreads the rest of the text after that.
+const MAX_CELLS: usize = 1 << 18;
+
 /// Returns whether a row of the table with this source has words beyond the header's `columns`.
 pub fn has_wide_row(table: &str, columns: usize) -> bool {
     lines(table).any(|(_, row)| width(row) > columns)
@@ -36,7 +39,7 @@ pub fn parse(text: &str, options: Options) -> Vec<(Event<'static>, Range<usize>)
 /// Returns what the header and the delimiter row lack, each with the offset of its end.
 fn missing_cells(table: &str, columns: usize) -> Vec<(usize, String)> {
     let widest = lines(table).map(|(_, row)| width(row)).max().unwrap_or(0);
-    if widest <= columns {
+    if widest <= columns || widest * lines(table).count() > MAX_CELLS {
         return Vec::new();
     }
     let add = |((end, row), cell): ((usize, &str), &str)| {
