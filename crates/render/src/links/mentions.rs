@@ -23,6 +23,10 @@ pub fn link_mentions(text: &str, called: &[Mentionable]) -> String {
     }
     let (mut out, mut from) = (String::with_capacity(text.len()), 0);
     for (at, called) in mentions {
+        // A name can hold another mention, as the member "田中@sales" holds the group "sales".
+        if at.start < from {
+            continue;
+        }
         out.push_str(&text[from..at.start]);
         out.push_str(&called.mention());
         from = at.end;
