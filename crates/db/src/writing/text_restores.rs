@@ -27,7 +27,7 @@ pub async fn list_editors(db: impl PgExecutor<'_>, proposal: ProposalId, seq: i6
             join threads on threads.id = case when landed.cause like 'suggestion %' then split_part(landed.cause, ' ', 2)::uuid end
             where landed.document = $1 and landed.seq > $2
         ) as edits
-        left join accounts on accounts.id = edits.account
+        left join accounts on accounts.id = edits.account and accounts.erased_at is null
         where edits.account <> $3
         group by accounts.id, accounts.name
         order by lower(accounts.name), accounts.id

@@ -33,6 +33,12 @@ pub(super) struct OpenEntry {
     state: EntryState,
 }
 
+impl OpenEntry {
+    pub(super) fn is_moved(&self) -> bool {
+        self.state == EntryState::Moved
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum EntryState {
     Stored,

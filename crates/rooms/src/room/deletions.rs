@@ -157,7 +157,7 @@ impl Room {
     /// Returns the text from before an account's run, once, when the run has become large and is no move.
     fn text_to_save(&mut self, row: &PendingRow, number: usize) -> Result<Option<ReplacedText>, Damaged> {
         let account = row.account;
-        let Deletions { trail, runs, saved_clocks, .. } = &mut self.deletions;
+        let Deletions { trail, runs, saved_clocks, entries } = &mut self.deletions;
         let Some(run) = runs.get_mut(&account).filter(|run| run.entry.is_none() && is_large(run.removal.deleted, run.length)) else {
             return Ok(None);
         };
@@ -168,6 +168,8 @@ impl Room {
         });
         // Using up the allowance must not be a way to wipe what other people wrote.
         if !is_allowed && !is_large(run.deleted_of_others, run.length) {
+            // An earlier checkpoint may now be the only one with these words, so a later paste must not remove it.
+            entries.retain(OpenEntry::is_moved);
             return Ok(None);
         }
         let id = fresh_id();

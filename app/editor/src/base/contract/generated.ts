@@ -528,7 +528,7 @@ export type GetDesignCards = { team: string; numbers: Array<number> };
 /** Returns the caller's account, teams and inbox count, which every page shows, or `None` if no one is signed in. */
 export type GetMe = Record<symbol, never>;
 
-/** Returns the authors of a passage of the live text (at most 1,000 spans), largest share first. */
+/** Returns the authors of a passage of the live text (at most 10,000 spans), largest share first. */
 export type GetPassageAuthors = { proposal: ProposalId; passage: Array<ClientSpan> };
 
 /** Returns what a proposal's page needs in every mode. */

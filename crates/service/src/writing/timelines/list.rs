@@ -1,6 +1,7 @@
 //! Lists the events of a proposal's text, each with the text to compare it with.
 
 use std::collections::HashMap;
+use std::time::Duration;
 
 use api::timelines::GetTimeline;
 use async_trait::async_trait;
@@ -20,13 +21,15 @@ use crate::library::history::{Event, replaced_version};
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
+/// A busy room must not hold up the list, which may then still show a move as a deletion.
+const ROOM_DEADLINE: Duration = Duration::from_secs(3);
 
 #[async_trait]
 impl Handle<GetTimeline> for Service {
     async fn handle(&self, caller: &Caller, GetTimeline { proposal, after }: GetTimeline) -> Result<Page<TimelineEntry>> {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let origin = db::timeline::find_origin(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-        self.rooms.correct_history(proposal).await;
+        let _ = tokio::time::timeout(ROOM_DEADLINE, self.rooms.correct_history(proposal)).await;
         let first = after.is_none();
         let after = after.as_deref().map(keyset::parse_key).transpose()?;
         let rows = db::timeline::list(&self.db, proposal, after, PAGE_SIZE + 1).await?;
