@@ -78,6 +78,8 @@ class Editor implements EditorHandle {
   #connecting = true;
   #edited = false;
   #destroyed = false;
+  /** Loaded once, because two imports can finish in either order, and a notice lists edits in the order in which they were made. */
+  #noticeCode: Promise<typeof import("./setup/plugins/index.ts")> | undefined;
 
   constructor(root: HTMLElement, options: EditorOptions, emit: Emit) {
     this.#emit = emit;
@@ -201,7 +203,8 @@ class Editor implements EditorHandle {
   readonly #onDoubt = (doubt: Doubt): void => {
     const text = (): string => (this.#destroyed ? "" : this.#view.state.doc.toString());
     const host = { text, goTo: (offset: number) => this.goTo(offset), focus: () => this.#view.focus() };
-    void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt, host));
+    this.#noticeCode ??= whenLoaded(() => import("./setup/plugins/index.ts"));
+    void this.#noticeCode.then(({ showDoubt }) => showDoubt(doubt, host));
   };
 
   #extensions(root: HTMLElement): Extension {
