@@ -7,6 +7,7 @@ import { architectureLoader } from "./architecture/loader.ts";
 import { Binding } from "./setup/binding.ts";
 import { remoteCarets } from "../sync/presence/carets.ts";
 import { cleanInput } from "./basics/clean-text.ts";
+import { beforeOtherInput } from "../base/keys/early-input.ts";
 import { enterEarlyInput, keepKeysWhileLocked } from "./typing/type-ahead.ts";
 import { typeOverLines } from "./typing/type-over.ts";
 import { MARGINS, textEditing } from "./basics/text-editing.ts";
@@ -74,6 +75,7 @@ class Editor implements EditorHandle {
   #peopleContainer: Element | null = null;
   #bar: PeopleBar | null = null;
   #ready = false;
+  #isNewDesign = false;
   #refused = false;
   #connecting = true;
   #edited = false;
@@ -104,6 +106,7 @@ class Editor implements EditorHandle {
     void this.#shared.ready.then(() => {
       if (this.#destroyed) return;
       this.#ready = true;
+      this.#isNewDesign = history.state === "new-design";
       this.#bind();
       this.#resolve();
       this.#place.onReady();
@@ -234,14 +237,21 @@ class Editor implements EditorHandle {
   }
 
   async #loadPlugins(): Promise<void> {
-    const isNewDesign = history.state === "new-design";
-    const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts"));
+    const onFailure = (error: unknown): never => {
+      this.#enterEarlyInput();
+      throw error;
+    };
+    const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts").catch(onFailure));
     if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared, emit: this.#emit })) });
-    // Only now, because the plugins decide what Enter and a paste do.
-    if (!this.#destroyed) enterEarlyInput(this.#view, isNewDesign);
+    // As late as possible, because the plugins decide what Enter and a paste do.
+    this.#enterEarlyInput();
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
   }
+
+  readonly #enterEarlyInput = (): void => {
+    if (!this.#destroyed) enterEarlyInput(this.#view, this.#isNewDesign);
+  };
 
   /** The presence bar loads only once someone else is present. */
   #updatePeople(people: readonly Person[]): void {
@@ -275,6 +285,7 @@ class Editor implements EditorHandle {
       this.#updateAccess();
       this.#resolve();
       placeInitialCaret(this.#view, this.#place);
+      beforeOtherInput(this.#enterEarlyInput);
     };
     // Until the mode's code has loaded, the text stays read-only.
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);

@@ -6,8 +6,12 @@ export type EarlyInput = { key: string } | { text: string } | { pasted: DataTran
 /** Keys that edit without typing a character. */
 export const EDITING_KEY = /^(Enter|Backspace|Delete)$/;
 
+const MODIFIER_KEY = /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/;
+
 let kept: EarlyInput[] = [];
 let listeners: AbortController | null = null;
+/** Set once an editor could take the input. */
+let enterKept: (() => void) | null = null;
 
 /** Starts to keep the input, until a click, Escape or Tab shows that the user wants something else. */
 export function keepEarlyInput(): void {
@@ -17,12 +21,25 @@ export function keepEarlyInput(): void {
   addEventListener("keydown", keepKey, options);
   addEventListener("paste", keepPaste, options);
   addEventListener("compositionend", ({ data }) => kept.push({ text: data }), options);
-  addEventListener("pointerdown", () => listeners?.abort(), options);
+  addEventListener("compositionstart", () => enterKept && stopKeeping(), options);
+  addEventListener("pointerdown", stopKeeping, options);
+}
+
+/** Calls `enter` before the first input that is not kept acts in the editor, so that everything happens once and in order. */
+export function beforeOtherInput(enter: () => void): void {
+  if (listeners && !listeners.signal.aborted) enterKept = enter;
+  else enter();
+}
+
+function stopKeeping(): void {
+  listeners?.abort();
+  enterKept?.();
 }
 
 /** Stops keeping the input, and returns it. */
 export function takeEarlyInput(): EarlyInput[] {
   listeners?.abort();
+  enterKept = null;
   const taken = kept;
   kept = [];
   return taken;
@@ -39,10 +56,14 @@ export function returnEarlyInput(): void {
 
 function keepKey(event: KeyboardEvent): void {
   const { key, metaKey, ctrlKey, altKey, isComposing } = event;
-  if (key === "Escape" || key === "Tab") listeners?.abort();
   // AltGr reports as Control+Alt, and a Mac types characters with Option.
   const isShortcut = metaKey || (ctrlKey && !altKey);
-  if (isShortcut || isComposing || !(key.length === 1 || EDITING_KEY.test(key))) return;
+  // The paste that follows is kept.
+  if (MODIFIER_KEY.test(key) || (isShortcut && key === "v")) return;
+  if (isShortcut || isComposing || !(key.length === 1 || EDITING_KEY.test(key))) {
+    if (enterKept || key === "Escape" || key === "Tab") stopKeeping();
+    return;
+  }
   swallow(event);
   // A second Enter was meant for the dialog.
   if (key.length === 1 || kept.length > 0) kept.push({ key });
