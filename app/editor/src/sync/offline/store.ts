@@ -7,6 +7,7 @@
 import type { CopyLabel, Mode, SuggestedEdit } from "../../base/contract/contract.ts";
 import { Database } from "./database.ts";
 import { persistOnce } from "./persistence.ts";
+import { lastRemoval, noteRemoval } from "./removals.ts";
 import { requestResult, transactionDone } from "./requests.ts";
 
 /** Update rows are merged at this count, before loading gets slow. */
@@ -77,6 +78,8 @@ const signedOut = new Set<string>();
 
 export class OfflineStore {
   readonly #db: Database;
+  /** For each proposal, the last removal that its label is known to have outlasted. */
+  readonly #labelledSince = new Map<string, string>();
 
   /** Starts opening or creating the account's database. Every call rejects if storage is unavailable or the account has signed out. */
   constructor(account: string) {
@@ -123,6 +126,7 @@ export class OfflineStore {
         changeLabel(tx, proposal, (before) => {
           // Content without a label predates labels: it is complete, but its sync time is unknown.
           const after = { threads: "[]", synced: count.result > 0 ? 0 : null, ...before, ...row };
+          this.#labelledSince.set(proposal, lastRemoval());
           resolve(after);
           return after;
         });
@@ -157,16 +161,19 @@ export class OfflineStore {
 
   /** Stores a tab's memory in place of those that it has taken over, if the copy is labelled. */
   async putMemory(row: MemoryRow, replacedTabs: readonly string[]): Promise<void> {
-    const label = await this.#db.run([MOVES, LABELS], "readwrite", async (tx) => {
-      for (const tab of replacedTabs) tx.objectStore(MOVES).delete([row.proposal, tab]);
-      tx.objectStore(MOVES).put(row);
-      const found = tx.objectStore(LABELS).getKey(row.proposal);
-      // Commits now, because the page may be closing.
-      tx.commit();
+    return this.#db.run([MOVES, LABELS], "readwrite", async (tx) => {
+      const removal = lastRemoval();
+      const write = (): void => {
+        for (const tab of replacedTabs) tx.objectStore(MOVES).delete([row.proposal, tab]);
+        tx.objectStore(MOVES).put(row);
+        tx.commit();
+        this.#labelledSince.set(row.proposal, removal);
+      };
+      // A closing page cannot wait for the label, so it is looked up only if it may be gone.
+      if (this.#labelledSince.get(row.proposal) === removal) write();
+      else changeLabel(tx, row.proposal, (label) => void (label && write()));
       await transactionDone(tx);
-      return found.result;
     });
-    if (label === undefined) await this.discard(row.proposal, []);
   }
 
   /** Stores server updates if the copy is labelled. `synced` is set when they make it complete. */
@@ -240,10 +247,12 @@ export class OfflineStore {
 
   /** Lists the proposals that have a label or any text, since the earliest copies had no labels. */
   async storedProposals(): Promise<string[]> {
-    return this.#db.run([KNOWN, LABELS], "readonly", async (tx) => {
+    return this.#db.run([KNOWN, MOVES, LABELS], "readonly", async (tx) => {
       const found = new Set<IDBValidKey>();
-      const cursor = tx.objectStore(KNOWN).index(BY_PROPOSAL).openKeyCursor(null, "nextunique");
-      cursor.onsuccess = () => cursor.result && (found.add(cursor.result.key), cursor.result.continue());
+      for (const store of [KNOWN, MOVES]) {
+        const cursor = tx.objectStore(store).index(BY_PROPOSAL).openKeyCursor(null, "nextunique");
+        cursor.onsuccess = () => cursor.result && (found.add(cursor.result.key), cursor.result.continue());
+      }
       const labelled = tx.objectStore(LABELS).getAllKeys();
       await transactionDone(tx);
       return [...new Set([...found, ...labelled.result])].map(String);
@@ -384,6 +393,7 @@ function changeLabel(tx: IDBTransaction, proposal: string, change: (before: Labe
 
 function deleteCopy(tx: IDBTransaction, proposal: string): void {
   for (const store of [KNOWN, MOVES]) deleteRows(tx, store, proposal);
+  changeLabel(tx, proposal, (label) => void (label && noteRemoval()));
   tx.objectStore(LABELS).delete(proposal);
 }
 
