@@ -378,6 +378,7 @@ export class SharedText {
     // A page entering the back/forward cache cannot finish the write, and does it on return.
     if (!persisted) void this.#copy.flush();
     this.#moveLink.leave();
+    if (persisted) addEventListener("pageshow", () => this.#destroyed || this.#moveLink.resume(), { once: true });
     this.suggestions.flush();
   };
 }

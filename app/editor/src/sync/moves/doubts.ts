@@ -35,6 +35,8 @@ export class Doubts {
   seen: Clocks = new Map();
   /** Whether the page has an earlier page's edits, but not yet the reports that tell what has become of them. */
   awaitsReports = false;
+  /** What was found while no editor could show it. */
+  unshown: Doubt[] = [];
   /** What colleagues have inserted at a stroke since the last check. */
   #pasted: [first: Char, length: number][] = [];
   /** When a colleague last moved text, or edited beside an edit of the user's, in ms. */

@@ -31,7 +31,6 @@ export interface LinkOptions {
 export class MoveLink {
   /** The reports to send again on a new connection. The server sends each back once it has stored it. */
   unconfirmed: Uint8Array[] = [];
-  #unshown: Doubt[] = [];
   /** The reports that wait for the memory of earlier pages, because those pages' edits may have to follow them. */
   #early: Uint8Array[] | null = [];
   /** Storing any earlier would overwrite the memory that is being loaded. */
@@ -64,7 +63,7 @@ export class MoveLink {
   begin(): void {
     this.#hearEarly();
     this.receive();
-    this.#store();
+    this.resume();
   }
 
   /** Call with each report from the server, and without one after each update. */
@@ -99,6 +98,12 @@ export class MoveLink {
     this.#store();
   }
 
+  /** Shows what `leave` has put aside, in the next editor or in a page that has come back. */
+  resume(): void {
+    for (const doubt of this.moves.doubts.unshown.splice(0)) this.#doubt(doubt);
+    this.#store();
+  }
+
   close(): void {
     this.leave();
     this.moves.events = null;
@@ -122,7 +127,7 @@ export class MoveLink {
 
   readonly #doubt = (doubt: Doubt): void => {
     if (this.options.onDoubt && !this.#isLeaving) this.options.onDoubt(doubt);
-    else this.#unshown = [...this.#unshown.slice(1 - MAX_UNSHOWN), doubt];
+    else this.moves.doubts.unshown = [...this.moves.doubts.unshown.slice(1 - MAX_UNSHOWN), doubt];
   };
 
   readonly #report = (report: Uint8Array): void => {
@@ -134,6 +139,6 @@ export class MoveLink {
   readonly #store = (): void => {
     clearTimeout(this.#storeTimer);
     if (!this.#isLoaded || this.moves.traces.all.length === 0) return;
-    this.options.store(saveMoves(this.moves, { reports: this.unconfirmed, doubts: this.#unshown }));
+    this.options.store(saveMoves(this.moves, { reports: this.unconfirmed, doubts: this.moves.doubts.unshown }));
   };
 }
