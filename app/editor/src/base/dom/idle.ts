@@ -1,4 +1,5 @@
 /** Runs low-priority tasks while the page is idle. */
+import { isTyping } from "./typing.ts";
 
 /** Leaves the first seconds to the user. */
 const INITIAL_DELAY_MS = 3_000;
@@ -11,7 +12,8 @@ const whenIdle: (task: () => void) => unknown = "requestIdleCallback" in globalT
 export function runWhenIdle(tasks: (() => unknown)[], delay = INITIAL_DELAY_MS): () => void {
   const left = [...tasks];
   const next = async () => {
-    await Promise.allSettled([left.shift()?.()]);
+    // The browser is also idle between two keys, and a task would delay the second.
+    if (!isTyping()) await Promise.allSettled([left.shift()?.()]);
     if (left.length > 0) whenIdle(() => void next());
   };
   const timer = setTimeout(() => whenIdle(() => void next()), delay);
