@@ -93,8 +93,9 @@ class BrokenLinks {
     if (view.composing) return this.#schedule();
     const marks = links.flatMap(({ from, to, address }, n) => {
       const title = reasons[n];
-      const lostAddress = title === NO_HEADING ? address : null;
-      return title ? [Decoration.mark({ class: "cm-broken-link", attributes: { title }, lostAddress }).range(from, to)] : [];
+      // An attribute, because marks are compared by nothing else of their spec.
+      const lost: Record<string, string> = title === NO_HEADING ? { "data-lost-address": address } : {};
+      return title ? [Decoration.mark({ class: "cm-broken-link", attributes: { title, ...lost } }).range(from, to)] : [];
     });
     const found = Decoration.set(marks, true);
     if (!RangeSet.eq([found], [view.state.field(brokenMarks)])) view.dispatch({ effects: setMarks.of(found) });

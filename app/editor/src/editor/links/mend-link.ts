@@ -52,16 +52,17 @@ const style = EditorView.theme({
   '.cm-bar-menu[aria-label="Choose a heading"]': { maxBlockSize: "40dvh", maxInlineSize: "min(24rem, 70vw)", overflow: "hidden auto" },
 });
 
-/** `broken` marks the words of the links that lead nowhere. Those with a `lostAddress` get the toolbar while the caret is in them. */
+/** `broken` marks the words of the links that lead nowhere. Those with a `data-lost-address` get the toolbar while the caret is in them. */
 export function mendLinkBar(broken: StateField<DecorationSet>): Extension {
   const place = (state: EditorState): ToolbarPlace | null => {
     const { main } = state.selection;
     if (!main.empty || state.readOnly || isLinkFieldOpen(state)) return null;
     const mark = RangeSet.iter([state.field(broken)], main.head);
-    const link = mark.value?.spec.lostAddress && mark.from < main.head ? linkAround(state, main) : undefined;
+    const lostAddress = mark.value?.spec.attributes["data-lost-address"];
+    const link = lostAddress && mark.from < main.head ? linkAround(state, main) : undefined;
     // The marks follow an edit only after a pause.
     const address = link && addressOf(state, link);
-    return link && address === mark.value?.spec.lostAddress ? { pos: link.start, above: true, variant: String(address) } : null;
+    return link && address === lostAddress ? { pos: link.start, above: true, variant: String(address) } : null;
   };
   return [floatingToolbar({ name: "Link without a heading", gap: 6, place, groups }), style];
 }
