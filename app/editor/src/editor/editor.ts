@@ -6,6 +6,7 @@ import { ySyncAnnotation } from "y-codemirror.next";
 import { architectureLoader } from "./architecture/loader.ts";
 import { Binding } from "./setup/binding.ts";
 import { remoteCarets } from "../sync/presence/carets.ts";
+import { withFollowUps } from "./basics/follow-ups.ts";
 import { cleanInput } from "./basics/clean-text.ts";
 import { beforeOtherInput } from "../base/keys/early-input.ts";
 import { enterEarlyInput, keepKeysWhileLocked } from "./typing/type-ahead.ts";
@@ -94,9 +95,10 @@ class Editor implements EditorHandle {
     this.#suggestionMarks = new SuggestionMarks(text, this.#shared.suggestions);
     this.#binding = new Binding(this.#shared, this.#suggestionMarks);
     this.#presence = new PresenceTracker(options, awareness, (people) => this.#updatePeople(people));
+    const dispatch = anchoredDispatch(MARGINS.top);
     this.#view = new EditorView({
       parent: root,
-      dispatchTransactions: anchoredDispatch(MARGINS.top),
+      dispatchTransactions: (transactions, view) => dispatch(withFollowUps(transactions, view), view),
       state: EditorState.create({ doc: text.toString(), extensions: this.#extensions(root) }),
     });
     this.#place = new EditorPlace(root, this.#view, emit);

@@ -8,6 +8,7 @@ import { syntaxTree } from "@codemirror/language";
 import { Annotation, type ChangeDesc, type ChangeSpec, type EditorState, type Extension, Transaction } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { ySyncAnnotation } from "y-codemirror.next";
 
 import { anchorsIn, findAnchor, type NamedHeading, namedHeadings } from "../../markdown/anchors/anchors.ts";
 import { fragmentLinks } from "../../markdown/anchors/fragment-links.ts";
@@ -16,6 +17,7 @@ import type { TextRange } from "../../markdown/elements/text-ranges.ts";
 import type { SharedText } from "../../sync/shared-text.ts";
 import { difference } from "../../sync/positions/difference.ts";
 import { repairs } from "../../sync/undo/undo-steps.ts";
+import { followUp } from "../basics/follow-ups.ts";
 
 /** Longer than a held arrow key stays in a line, and shorter than the time from a click to the first letter. */
 const CARET_REST_MS = 100;
@@ -136,15 +138,20 @@ function editedHeadings({ changes, startState, state }: Transaction): TextRange[
 export function followHeadings(shared: SharedText): Extension {
   const follower = new HeadingFollower();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  return EditorView.updateListener.of(({ transactions, view, state, docChanged, selectionSet }) => {
-    // A suggestion for a link could be accepted without the one for its heading.
-    const isWriting = shared.mode === "writing" && !state.readOnly;
-    for (const tr of transactions) follower.after(tr, isWriting && tr.annotation(Transaction.userEvent) !== undefined);
-    // Any other change during a composition breaks the input method.
-    const edit = isWriting && !view.compositionStarted && view.state === state && follower.follow(state);
-    if (edit) view.dispatch(edit);
-    if (!isWriting || docChanged || !selectionSet) return;
-    clearTimeout(timer);
-    timer = setTimeout(() => follower.prepare(view.state), CARET_REST_MS);
-  });
+  // A suggestion for a link could be accepted without the one for its heading.
+  const isWriting = (state: EditorState): boolean => shared.mode === "writing" && !state.readOnly;
+  return [
+    followUp.of((transactions, view) => {
+      const state = transactions.at(-1)?.state ?? view.state;
+      for (const tr of transactions) follower.after(tr, isWriting(state) && tr.annotation(Transaction.userEvent) !== undefined);
+      // Yjs would not get an edit that comes with its own, and any other change during a composition breaks the input method.
+      const mustWait = transactions.some((tr) => tr.annotation(ySyncAnnotation)) || view.compositionStarted;
+      return isWriting(state) && !mustWait ? follower.follow(state) : null;
+    }),
+    EditorView.updateListener.of(({ view, state, docChanged, selectionSet }) => {
+      if (docChanged || !selectionSet || !isWriting(state)) return;
+      clearTimeout(timer);
+      timer = setTimeout(() => follower.prepare(view.state), CARET_REST_MS);
+    }),
+  ];
 }
