@@ -31,3 +31,8 @@ test("code and addresses are isolated only beside right-to-left words", () => {
 test("a direction mark's entity is hidden only where it is obeyed", () => {
   assert.deepEqual(sourcesOf("&rlm;Linux هو\n\n&rlm;10 - 20", "hide"), ["&rlm;"]);
 });
+
+test("an empty line runs as the line above it does", () => {
+  const rtl = piecesOf("שלום\n\n\nHello\n\n").flatMap((piece) => (piece.kind === "line" ? [piece.from] : []));
+  assert.deepEqual(rtl, [0, 5, 6]);
+});

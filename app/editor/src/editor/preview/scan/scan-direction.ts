@@ -40,8 +40,13 @@ export class LineDirections {
   }
 
   finish(): void {
-    const { pieces, state } = this.#scan;
-    for (const number of this.#rtl) pieces.push({ kind: "line", from: state.doc.line(number).from, class: "cm-rtl" });
+    const { pieces, state, to } = this.#scan;
+    for (const number of this.#rtl) {
+      const line = state.doc.line(number);
+      pieces.push({ kind: "line", from: line.from, class: "cm-rtl" });
+      // An empty line follows the line above it, or an arrow key would turn round there. The loop visits it too.
+      if (line.to < to && state.doc.line(number + 1).length === 0) this.#rtl.add(number + 1);
+    }
   }
 
   #setLines({ from, to }: SyntaxNodeRef, direction: Direction): void {
