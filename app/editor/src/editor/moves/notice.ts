@@ -4,8 +4,7 @@ import { adoptStyles } from "../../base/dom/style-sheet.ts";
 import { announce, showToast } from "../../base/dom/toast.ts";
 import type { Doubt } from "../../sync/moves/doubts.ts";
 
-const SENTENCE =
-  "Somebody moved or removed text while you edited it. Check that your words stand once and in the right place, and that what you deleted is gone.";
+const SENTENCE = "Somebody moved or removed text while you edited it. Check that it now reads as you meant.";
 
 const LABELS: Readonly<Record<Doubt["did"], string>> = { wrote: "You wrote", deleted: "You deleted", moved: "You moved" };
 
@@ -14,7 +13,7 @@ const MAX_SOUGHT_LINES = 20;
 
 const STYLE = `
 .notice.versions { max-inline-size: 34rem; box-shadow: var(--shadow-high); pointer-events: auto; }
-.versions > div { min-inline-size: 0; max-block-size: min(16rem, 28vh); overflow: auto; }
+.versions > div { min-inline-size: 0; max-block-size: min(20rem, 40vh); overflow: auto; }
 .versions dl { display: grid; grid-template-columns: auto 1fr; align-items: baseline; gap: var(--space-1) var(--space-3); margin: var(--space-2) 0 0; }
 .versions dt { font-weight: 600; }
 .versions dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere; }
