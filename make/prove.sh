@@ -74,14 +74,8 @@ properties() {
         rust "${cases[@]}" ONLY=people::identifiers:: -- "${optimised[@]}" --test service
 }
 
-# Runs the editor's tests that compare texts with what the server renders: rendered FILTER
-rendered() { native build --quiet --example html && SESSIONS=$((500 * times)) SEED=$((RANDOM * 32768)) npm test --prefix app/editor -- "$1"; }
-
-# Edits and pastes at random.
-as_typed() { rendered as-typed && rendered paste-random; }
-
-# Pastes outside designs and their code blocks. npm runs in another folder, so the path must be absolute.
-pastes() { CORPUS_DESIGNS=$(realpath "${CORPUS_DESIGNS:?names no folder. CONTRIBUTING.md says what belongs in it.}") rendered paste-corpus; }
+# Edits texts at random, and compares them with what the server renders.
+as_typed() { native build --quiet --example html && SESSIONS=$((500 * times)) SEED=$((RANDOM * 32768)) npm test --prefix app/editor -- as-typed; }
 
 # `make operations` tries the binary of `make test`, unless it is given another.
 operations() { { [ -n "${QUORUM_BINARY:-}" ] || { build_server --quiet && start_site && wait_for_site; }; } && make operations ONLY= QUORUM="${QUORUM_BINARY:-}"; }
@@ -144,7 +138,6 @@ corpus traces CORPUS_TRACES --test server
 corpus designs CORPUS_DESIGNS --test render --test service
 [ -z "${CORPUS_DESIGNS:-}" ] || [ "${only:-prettier}" != prettier ] || bash make/tools.sh prettier
 corpus prettier CORPUS_DESIGNS --test service
-[ -z "${CORPUS_DESIGNS:-}" ] && [ "$only" != pastes ] || long pastes pastes
 long released released
 long operations operations
 long newcomer bash make/newcomers/debian.sh

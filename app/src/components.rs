@@ -39,7 +39,7 @@ pub use gate::question_row::QuestionRow;
 pub use lists::incomplete::IncompleteNotice;
 pub use lists::live_rows::LiveRows;
 pub use lists::query::{QueryLink, with_param};
-pub use lists::row::{Row, RowTime, Rows, author_mark, marked_dir};
+pub use lists::row::{Row, RowTime, Rows, author_mark};
 pub use lists::search_field::SearchField;
 pub use loading::async_view::AsyncView;
 pub use loading::error_view::{ErrorView, field_errors};

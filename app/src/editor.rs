@@ -180,14 +180,6 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = pasteList)]
     pub fn paste_list(event: &web_sys::Event) -> String;
 
-    /// Keeps what is typed and pasted from now on for the editor of a new design.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepEarlyInput)]
-    pub fn keep_early_input();
-
-    /// Stops that, and hands the characters to the focused field.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = returnEarlyInput)]
-    pub fn return_early_input();
-
     /// Keeps a choice in this browser. Never for users' text, which must go when they sign out.
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn remember(key: &str, value: &str);
@@ -208,9 +200,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = openDialog)]
     pub fn open_dialog(dialog: &web_sys::HtmlDialogElement);
 
-    /// Returns the shortcut that a key stands for, if it is a single character pressed outside any field, menu or dialog.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = singleKey)]
-    pub fn single_key(event: &web_sys::KeyboardEvent) -> Option<String>;
+    /// Returns whether a key is a single character pressed outside any field, menu or dialog.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isSingleKey)]
+    pub fn is_single_key(event: &web_sys::KeyboardEvent) -> bool;
 
     /// Returns whether a key was pressed a moment ago.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isTyping)]

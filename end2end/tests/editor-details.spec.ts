@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { insertFiles } from '../fixtures/pages/picture.ts'
 import { confirmed } from '../fixtures/pages/points.ts'
-import { editor, hydrated, saved, selectPassage } from '../fixtures/pages/proposal.ts'
+import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/pages/proposal.ts'
 import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
 import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/setups/reading.ts'
 import { open } from '../fixtures/setups/review.ts'
@@ -67,42 +67,17 @@ test('a picture can be commented on while reading, by keyboard and however small
   await expect(page.locator('.diagram-frame')).toHaveAttribute('data-marked', 'open')
 })
 
-test('the editor prints the latest text as Read does, with what was never in view', async ({ team }) => {
-  const sections = Array.from({ length: 150 }, (_, number) => `## Part ${number}\n\n${'Words to print. '.repeat(20)}\n\n${TABLE}\n`)
-  const wide = `|${' Johannesburg |'.repeat(11)}\n|${'---|'.repeat(11)}\n|${' 1 |'.repeat(11)} Postponed |\n`
-  const end = `${wide}\n${CODE_AND_DIAGRAM}\n$$x^2$$\n\n[The end](https://example.org/the-end)\n`
-  const page = await openInEditor(team, `Intro\n\n${sections.join('')}${end}`)
-  // A PDF's text is compressed, so the page notes what it holds while printing.
-  await page.evaluate(() => {
-    const note = (): void => {
-      const text = document.querySelector('.printed-text')
-      const counts = ['.diagram img', '.katex', '.table[style*="--on-paper: 0."] td:nth-child(12)'].map(
-        (part) => text?.querySelectorAll(part).length,
-      )
-      document.body.dataset.printed = `${text?.firstElementChild?.textContent} ${counts}`
-    }
-    addEventListener('beforeprint', note)
-    window.print = note
+test('printing from the editor reaches the end of a long text', async ({ team }) => {
+  const page = await openLongText(team)
+  // A PDF's text is compressed, but the addresses of its links are not.
+  await page.locator('.cm-editor').evaluate((text) => {
+    text.after(Object.assign(document.createElement('a'), { href: 'https://example.org/after-the-text', textContent: 'After' }))
+    addEventListener('beforeprint', () => document.body.setAttribute('data-printed', text.textContent.slice(-200)))
   })
-  await editor(page).focus()
-  // On a busy machine the key may stop waiting for the drawings.
-  await expect(async () => {
-    await page.keyboard.press('ControlOrMeta+p')
-    await expect(page.locator('body')).toHaveAttribute('data-printed', 'Intro 1,1,2', { timeout: 11_000 })
-  }).toPass()
-
-  await page.keyboard.press('ControlOrMeta+Home')
-  await page.keyboard.type('New ')
-  // Like the browser's menu, this waits for nothing.
   const pdf = await page.pdf()
-  await expect(page.locator('body')).toHaveAttribute('data-printed', 'New Intro 1,1,2')
-  expect(pdf.includes('the-end')).toBe(true)
-  await expect(page.locator('.printed-text')).toHaveCount(0)
-  await expect(editor(page)).toBeFocused()
-
-  await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
-  await page.emulateMedia({ media: 'print' })
-  await expect(editor(page)).toBeHidden()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', /The last words\./)
+  expect(pdf.includes('after-the-text')).toBe(true)
+  await expect(editor(page)).not.toContainText('The last words.')
 })
 
 test('Escape while composing closes neither a form nor a dialog', async ({ team }) => {
@@ -138,6 +113,13 @@ async function openInEditor(team: TestTeam, text: string): Promise<Page> {
   await team.restClient(email).createDesign('Ledger', text)
   await open(page, team, 'write')
   await page.locator('.cm-content[aria-autocomplete][contenteditable="true"]').waitFor()
+  return page
+}
+
+async function openLongText(team: TestTeam): Promise<Page> {
+  const sections = Array.from({ length: 150 }, (_, number) => `## Part ${number}\n\n${'Words to print. '.repeat(20)}\n\n${TABLE}\n`)
+  const page = await openInEditor(team, `${sections.join('')}The last words.\n`)
+  await expect.poll(async () => (await boxOf(page, 'Part 0')).height).toBeGreaterThan(0)
   return page
 }
 

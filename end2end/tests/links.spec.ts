@@ -98,12 +98,8 @@ test('a link leads to its heading in the editor, and one that leads nowhere says
   await editor(page).getByText('the risks').click({ modifiers: ['ControlOrMeta'] })
   await expect(editor(page).getByText('Few.')).toBeInViewport()
   expect(page.context().pages()).toHaveLength(1)
-  // The link follows its renamed heading, so Read does not mark it.
-  await page.keyboard.type(' now')
-  await saved(page)
 
   await chooseMode(page, 'Read')
-  await expect(page.getByRole('link', { name: 'the risks' })).toHaveAttribute('href', '#s-risks--costs-now')
   await expect(page.locator('.prose a[data-broken]')).toHaveText(['other', 'gone'])
   const address = page.url()
   await page.getByRole('link', { name: 'gone' }).click()
@@ -113,7 +109,7 @@ test('a link leads to its heading in the editor, and one that leads nowhere says
   expect(page.url()).toBe(address)
 
   await page.goto('about:blank')
-  await open(page, team, 'write#s-risks--costs-now')
+  await open(page, team, 'write#s-risks--costs')
   await expect(editor(page).getByText('Few.')).toBeInViewport()
 })
 

@@ -23,7 +23,6 @@ use crate::pages::writing::proposal::part::PagePart;
 use crate::pages::writing::proposal::rail::Rail;
 use crate::pages::writing::proposal::read::ReadView;
 use crate::pages::writing::proposal::recovery::RecoveryPanel;
-use crate::pages::writing::proposal::restore_notice::RestoreNotice;
 use crate::pages::writing::proposal::send_dialog::SendDialog;
 use crate::pages::writing::proposal::side::Side;
 use crate::pages::writing::proposal::{architecture, history};
@@ -42,7 +41,6 @@ pub fn part(part: PagePart) -> Loaded<AnyView> {
         PagePart::TextItems => view! { <TextItems/> }.into_any(),
         PagePart::ChangesSwitch => view! { <ChangesSwitch/> }.into_any(),
         PagePart::ActionItems => view! { <ActionItems/> }.into_any(),
-        PagePart::RestoreNotice => view! { <RestoreNotice/> }.into_any(),
     })
 }
 

@@ -19,14 +19,13 @@ use super::history::Traced;
 use super::identity::{self, site};
 use super::output::Output;
 use super::pictures::{self, LocalPicture};
-use super::{conflicts, pull};
+use super::{conflicts, markers, pull};
 use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
 use crate::name::{DesignName, Name, slug};
 use crate::{Error, Result};
 
 mod changes;
-mod checks;
 mod choice;
 mod proposal;
 
@@ -54,12 +53,9 @@ pub struct Push {
     #[command(flatten)]
     start: Start,
     /// Treat any text that is missing from the file as deleted on purpose, even if the file is empty, unrelated, an older copy or of unknown
-    /// origin. Also push a file that contains git conflict markers, and create a design from an empty file
+    /// origin. Also push a file that contains git conflict markers
     #[arg(long)]
     force: bool,
-    /// Send the file even though it has remarks between `%%`, which Obsidian hides and Quorum shows
-    #[arg(long)]
-    allow_remarks: bool,
 }
 
 pub async fn run(connection: &Connection, mut push: Push) -> Result<Output> {
@@ -111,7 +107,7 @@ async fn update(api: &Api, checkout: &mut Checkout, mut link: Link, push: &Push,
         }
         local = link.establish(&checkout.root, &theirs, &theirs)?;
     }
-    checks::check(&local, &link.base, push)?;
+    check_markers(&local, &link.base, push.force)?;
     let pictures = pictures::changed(&link, pictures::find(&checkout.root, &local.joined())?, push.force);
     if local.text == link.base {
         return finish(api, checkout, link, Changes::default(), pictures, push).await;
@@ -177,7 +173,7 @@ async fn finish(
 
 async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, files: Vec<LinkedFile>) -> Result<Output> {
     let (api, local) = (connection.open(None, push.team.as_deref())?, Files::read(&checkout.root, &files, "")?);
-    checks::check_new(&local, push)?;
+    check_markers(&local, "", push.force)?;
     let (team, pictures, text) = (api.team(push.team.as_deref()).await?, pictures::find(&checkout.root, &local.joined())?, local.text);
     let stem = || files[0].path.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     let title = push.title.clone().or_else(|| render::proposed_title(&text)).or_else(stem);
@@ -192,6 +188,16 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
     let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text.clone());
     link.establish(&checkout.root, &text, &text)?;
     finish(&api, checkout, link, changes, pictures, push).await
+}
+
+fn check_markers(local: &Files, base: &str, is_forced: bool) -> Result<()> {
+    let Some(found) = markers::find(&local.text, base) else { return Ok(()) };
+    let finding = format!("{} contains git conflict markers.", local.locate(&local.text, &[found.byte])[0]);
+    if !is_forced && !found.is_in_code {
+        return Err(Error::new("conflict-markers", format!("{finding} Nothing was sent. Resolve the conflict, or add --force.")));
+    }
+    warn(&finding);
+    Ok(())
 }
 
 async fn require_restricted(api: &Api, link: &Link) -> Result<()> {

@@ -14,6 +14,18 @@ use crate::{Facts, authors, dates, export, hash, names, notices, status};
 
 const DATES: [&str; 10] =
     ["date", "decision date", "decided", "creation date", "created", "start date", "date created", "created at", "last updated", "updated"];
+const AUTHORS: [&str; 10] = [
+    "authors",
+    "author",
+    "original authors",
+    "original author",
+    "written by",
+    "created by",
+    "owners",
+    "owner",
+    "deciders",
+    "decision makers",
+];
 /// The fields in which a text may give its own name.
 const NAMES: [&str; 7] = ["proposal", "id", "number", "name", "design", "rfc", "adr"];
 /// More links are not checked, and a longer status is cut.
@@ -92,9 +104,8 @@ fn from_fields(fields: &Fields) -> Facts {
         notices: in_titles.chain(fields.notices.iter().map(|(words, _)| quote(words))).take(MAX_CLUES).collect(),
         date: date.and_then(dates::find),
         possible_dates: date.map_or_default(dates::readings),
-        authors: fields.get(&authors::KEYS).map_or_default(authors::parse),
+        authors: fields.get(&AUTHORS).map_or_default(authors::parse),
         titles,
-        heading_place: fields.heading_place,
         ..from_statuses(fields)
     }
 }

@@ -2,8 +2,9 @@
 
 use render::front_matter;
 
-use crate::markup::{is_blank, plain, unquoted, with_plain_spaces, without_emphasis, without_marker};
-use crate::{HeadingPlace, ImportState, notices, status};
+use crate::ImportState;
+use crate::markup::{is_blank, plain, with_plain_spaces, without_marker};
+use crate::{notices, status};
 
 mod head;
 mod lines;
@@ -13,7 +14,6 @@ mod wrapped;
 /// The likeliest key comes first.
 const STATUSES: &str = "status|state|current status|current state|document status|decision status|proposal status|design status|\
                         adr status|rfc status|status of this document";
-const TITLE_KEYS: [&str; 2] = ["title", "feature name"];
 const OTHER_KEYS: &str =
     "date|created|last updated|author|authors|original author|original authors|owner|owners|deciders|superseded by|supersedes";
 /// The server keeps no higher number, and the plan would count on from it.
@@ -26,7 +26,6 @@ pub struct Fields {
     /// How many of them are in the front matter.
     in_front_matter: usize,
     pub heading: Option<String>,
-    pub heading_place: HeadingPlace,
     /// The words of each notice such as `**DRAFT**`, and its whole line.
     pub notices: Vec<(String, String)>,
     /// Statuses that may be those of something else, such as one deep in the text.
@@ -46,7 +45,7 @@ impl Fields {
     }
 
     pub fn of_markdown(text: &str) -> Self {
-        let (mut fields, text) = (Self::default(), with_front_matter_first(&wrapped::join(&with_plain_spaces(text))));
+        let (mut fields, text) = (Self::default(), with_front_matter_first(&wrapped::join_successions(&with_plain_spaces(text))));
         let end = fields.read_front_matter(&text);
         fields.read_sections(&outline::sections(&text[end..]));
         if fields.get(&["draft"]).is_some_and(|value| status::is_among(&value.to_lowercase(), "true yes")) {
@@ -80,12 +79,11 @@ impl Fields {
     /// Returns where it ends.
     fn read_front_matter(&mut self, text: &str) -> usize {
         let (matter, title) = (front_matter::scan(text), front_matter::value(text, "title"));
-        self.add("title", &without_emphasis(&title.unwrap_or_default()));
+        self.add("title", &title.unwrap_or_default());
         for entry in &matter.entries {
             let lines = entry.value.iter().map(|line| &text[line.clone()]).filter(|line| !line.starts_with('#'));
-            let items = lines.map(|line| unquoted(front_matter::without_comment(without_marker(line))));
-            let is_folded = text[entry.key.end + 1..].trim_start_matches(' ').starts_with('>');
-            self.add(&text[entry.key.clone()], &items.collect::<Vec<_>>().join(if is_folded { " " } else { "\n" }));
+            let items = lines.map(|line| front_matter::without_comment(without_marker(line)).trim_matches(['"', '\'', ' ']));
+            self.add(&text[entry.key.clone()], &items.collect::<Vec<_>>().join("\n"));
         }
         self.in_front_matter = self.all.len();
         matter.end

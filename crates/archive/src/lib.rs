@@ -29,7 +29,7 @@ pub mod web_file;
 pub use facts::{describe, describe_converted};
 pub use plan::{find_pictures, is_template, link_files, plan, withhold_attachments};
 pub use successor::find_successor;
-pub use titles::{CUT_TITLE, TWO_TITLES, VAULT_SETTINGS};
+pub use titles::CUT_TITLE;
 
 /// The status word of a file that names no status.
 pub const NO_STATUS: &str = "none";

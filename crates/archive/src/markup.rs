@@ -32,25 +32,6 @@ fn visible(markdown: &str) -> String {
     text
 }
 
-/// Escapes the signs of emphasis outside code, for a value in which `__init__` is not meant to be bold.
-pub fn without_emphasis(value: &str) -> String {
-    let escape =
-        |(index, part): (usize, &str)| if index.is_multiple_of(2) { part.replace('*', "\\*").replace('_', "\\_") } else { part.to_owned() };
-    value.split('`').enumerate().map(escape).collect::<Vec<_>>().join("`")
-}
-
-/// Removes the quotation marks around a whole value. Those around some of its words stay.
-pub fn unquoted(value: &str) -> &str {
-    let value = value.trim();
-    let within = |quote: char| {
-        let inside = value.strip_prefix(quote)?.strip_suffix(quote)?;
-        let closes_early =
-            inside.split_once(quote).is_some_and(|(before, after)| !before.ends_with([' ', '\\']) && after.starts_with([' ', ',', ':']));
-        (!closes_early).then_some(inside.trim())
-    };
-    within('"').or_else(|| within('\'')).unwrap_or(value)
-}
-
 /// Returns whether a value says that there is none.
 pub fn is_blank(value: &str) -> bool {
     let word: String = value.to_lowercase().chars().filter(|letter| letter.is_alphanumeric()).collect();

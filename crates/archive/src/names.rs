@@ -53,19 +53,8 @@ pub fn dated(name: &str) -> Option<(String, &str)> {
         .find(|(date, rest)| dates::first_day(date).is_some() && !rest.starts_with(char::is_alphanumeric))
 }
 
-/// Splits the name of a file or folder that shows by itself that it has a number.
 pub fn numbered(name: &str) -> Option<Numbered<'_>> {
-    split(name).filter(|found| found.is_evident && (!name.contains(' ') || is_label(name, found)))
-}
-
-/// A name with spaces is a title, whose digits may be a word of it, as in "3 ways to shard" and "64-bit counters".
-fn is_label(name: &str, found: &Numbered<'_>) -> bool {
-    let digits = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-    let after = digits.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let separator = &after[..after.len() - found.rest.len()];
-    let is_padded = digits.starts_with('0') && digits.len() - after.len() > 1;
-    let is_set_apart = matches!(separator, "_" | ".") || (separator.contains(' ') && !separator.trim().is_empty());
-    is_padded || is_set_apart || found.rest.is_empty() || is_series(found.prefix)
+    split(name).filter(|found| found.is_evident)
 }
 
 /// Returns whether a name such as `RFC-2027` starts with the word of a well-known series.

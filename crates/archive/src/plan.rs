@@ -8,7 +8,6 @@ pub use self::linked::{link_files, withhold_attachments};
 use self::roles::Role;
 pub use self::roles::is_template;
 use self::series::Series;
-use crate::titles::{Conventions, Label};
 use crate::{Action, Entry, Facts, ImportState, Inventory, PictureFile, Plan, Row, dates, decode, fingerprint, hash, names, titles};
 
 mod folders;
@@ -54,13 +53,9 @@ impl<'a> Files<'a> {
 pub fn plan(entries: &[Entry], inventory: &Inventory) -> Plan {
     let files = Files::new(entries);
     let (roles, series) = roles::assign(&files, &inventory.taken);
-    let headings = roles.iter().filter_map(|(entry, role)| {
-        let (Role::Design { stem, .. }, Some(facts)) = (role, &entry.facts) else { return None };
-        Some((series.number(&entry.path, stem, facts).0, facts.titles[1].as_deref()?))
-    });
-    let conventions = Conventions::learn(entries, &headings.collect::<Vec<_>>());
+    let lead = titles::common_lead(entries.iter().filter_map(|entry| entry.facts.as_ref()?.titles[1].as_deref()));
     let (mut rows, facts): (Vec<Row>, Vec<Facts>) =
-        roles.into_iter().map(|(entry, role)| row(&files, entry, role, &series, &conventions)).unzip();
+        roles.into_iter().map(|(entry, role)| row(&files, entry, role, &series, lead.as_deref())).unzip();
     dates::settle(&mut rows, |_| Vec::new());
     known::compare(&mut rows, &facts, &files, inventory);
     successors::link(&mut rows, &facts, &files);
@@ -80,7 +75,7 @@ pub fn find_pictures(path: &str, keys: &[String], mut hash_of: impl FnMut(&str) 
 }
 
 /// Returns a file's row as if the team had no designs, and its facts together with its side file's.
-fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, conventions: &Conventions<'_>) -> (Row, Facts) {
+fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, lead: Option<&str>) -> (Row, Facts) {
     let (path, mut facts) = (&entry.path, entry.facts.clone().unwrap_or_default());
     let (action, why, parent, stem) = match role {
         Role::Design { stem, side } => {
@@ -96,8 +91,7 @@ fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, co
     if let Some(year) = series.in_name(stem).filter(|found| found.number > 0 && number.is_none() && action == Action::Create) {
         warnings.push(format!("{} in the file name was read as a year, not as the design's number.", year.number));
     }
-    let (title, disagreement) = titles::choose(&facts, &Label { path, stem, number, name: name.as_deref() }, conventions);
-    warnings.extend(disagreement.filter(|_| action == Action::Create));
+    let title = titles::choose(&facts.titles, stem, number, name.as_deref(), lead);
     warnings.extend(number.and_then(|number| titles::warn_of_other_number(&title, number)));
     let row = Row {
         path: path.clone(),
@@ -129,9 +123,8 @@ fn row(files: &Files<'_>, entry: &Entry, role: Role<'_>, series: &Series<'_>, co
 /// What the side file says comes first. Its title comes before the heading, so that a placeholder gives way to that.
 fn with_side_file(own: Facts, side: Facts) -> Facts {
     let ([title, ..], [own_title, heading, feature]) = (side.titles, own.titles);
-    let titles = if title.is_some() { [title, heading, own_title.or(feature)] } else { [own_title, heading, feature] };
     Facts {
-        titles,
+        titles: [title.or(own_title), heading, feature],
         number: side.number.or(own.number),
         name: side.name.or(own.name),
         other_statuses: own.status.iter().cloned().chain(own.other_statuses).collect(),

@@ -37,10 +37,7 @@ pub use review::{
 };
 pub use signing_in::{challenges, disputes, identities, passkeys, password_resets, providers, rate_limits, sessions};
 pub use writer::Writer;
-pub use writing::{
-    authors, checkpoints, conflicts, context, deletions, documents, field_drafts, log, move_reports, proposals, returned_edits, stored,
-    text_restores, timeline,
-};
+pub use writing::{authors, checkpoints, conflicts, context, documents, field_drafts, log, proposals, returned_edits, stored, timeline};
 
 /// The embedded schema migrations, applied by `quorum migrate` and on every start.
 pub static MIGRATIONS: sqlx::migrate::Migrator = sqlx::migrate!("../../migrations");

@@ -54,7 +54,6 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         next: None,
         left_out: None,
         moved_edits: None,
-        restore: None,
         rest: None,
         awaited: Vec::new(),
         byline: crate::next_step::Byline::default(),

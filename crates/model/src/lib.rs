@@ -32,4 +32,4 @@ pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
 };
 pub use signing_in::{link_list, provider, sign_in};
-pub use writing::{conflict, diff, invisible, proposal, save_state, script, stored, text_edit, timeline, unsent};
+pub use writing::{conflict, diff, invisible, proposal, save_state, stored, text_edit, timeline, unsent};

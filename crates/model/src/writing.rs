@@ -5,7 +5,6 @@ pub mod diff;
 pub mod invisible;
 pub mod proposal;
 pub mod save_state;
-pub mod script;
 pub mod stored;
 pub mod text_edit;
 pub mod timeline;

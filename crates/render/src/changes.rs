@@ -1,6 +1,5 @@
 //! What differs between two texts, as ranges and edits. `compare` shows the differences, and `merge` combines them.
 
-pub mod deletion;
 pub mod diff;
 pub mod edit_words;
 pub mod edits;

@@ -35,7 +35,6 @@ mod threads;
 mod tree;
 mod utf16;
 
-pub use changes::deletion;
 pub use changes::diff::{Hunk, likeness, unified_diff};
 pub use changes::edit_words::EditWords;
 pub use changes::passages;

@@ -6,4 +6,3 @@ pub mod heading_id;
 pub mod markdown;
 pub mod prompt;
 pub mod raw;
-mod wide_rows;

@@ -94,7 +94,7 @@ pub fn encode(doc: &Doc) -> Result<Vec<u8>, Damaged> {
 }
 
 /// Calls into yrs and turns a panic into `Damaged`, so that it affects only this document.
-pub(crate) fn catch_panic<T>(call: impl FnOnce() -> T) -> Result<T, Damaged> {
+fn catch_panic<T>(call: impl FnOnce() -> T) -> Result<T, Damaged> {
     catch_unwind(AssertUnwindSafe(call)).map_err(|_| Damaged)
 }
 

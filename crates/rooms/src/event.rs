@@ -44,8 +44,6 @@ pub enum RoomEvent {
     State(Option<DocumentState>, Instant, oneshot::Sender<()>),
     /// Reports that the log has grown to this seq.
     HeadAdvanced(i64),
-    /// Requests that the history's entries for large deletions are brought up to date.
-    CorrectHistory(oneshot::Sender<()>),
     /// Reports an account's current access.
     Access(AccountId, DocumentAccess, oneshot::Sender<()>),
 }
@@ -89,7 +87,7 @@ impl RoomEvent {
             Self::Edit(_, _, reply) => drop(reply.send(Err(error.clone()))),
             Self::Resolve(_, reply) => drop(reply.send(Err(error.clone()))),
             Self::Anchor(_, _, reply) => drop(reply.send(Err(error.clone()))),
-            Self::Frame(..) | Self::Leave(_) | Self::State(..) | Self::HeadAdvanced(_) | Self::CorrectHistory(_) | Self::Access(..) => {}
+            Self::Frame(..) | Self::Leave(_) | Self::State(..) | Self::HeadAdvanced(_) | Self::Access(..) => {}
         }
     }
 }

@@ -13,7 +13,7 @@
 //!
 //! An edit that a use case asks for takes the same path, but commits in one transaction with the use case's rows (`transaction.rs`).
 //!
-//! A page also reports which text it has moved, so that colleagues' edits, comments and authorship can follow (`room/moving.rs`).
+//! A page also reports which text it has moved, so that colleagues' edits and comments can follow (`room/moving.rs`).
 //!
 //! The end of a writing session, a restore and a large deletion each save a checkpoint for the history.
 //!
@@ -52,7 +52,6 @@ pub mod log;
 pub mod merge;
 mod metrics;
 mod moves;
-mod past_text;
 mod peer;
 pub mod presence;
 mod queue;
@@ -60,7 +59,6 @@ pub mod reconcile;
 mod registry;
 mod remote_changes;
 mod remote_message;
-mod removal;
 mod room;
 mod roster;
 pub mod scan;
@@ -77,7 +75,6 @@ pub mod wire;
 pub use event::{AnchorRanges, ResolvedRanges};
 pub use limits::Limits;
 pub use model::anchor::AnchorRange;
-pub use moves::{Origin, Origins};
 pub use peer::{CloseReason, Peer, PeerIdentity, PeerSink};
 pub use reconcile::IncomingVersion;
 pub use server_edit::{RangeReplacement, ServerEdit, TextChange};
@@ -215,11 +212,6 @@ impl Rooms {
         // If the database is unavailable the room keeps its state. That is safe because each append checks the state itself.
         let Ok(head) = db::log::find_head(&self.0.db, document).await else { return };
         self.notify_if_open(document, |reply| RoomEvent::State(head.map(|head| head.state), asked_at, reply)).await;
-    }
-
-    /// Makes a room store what it has learnt about recent large deletions, and waits until it has. It also does so every few seconds.
-    pub async fn correct_history(&self, document: ProposalId) {
-        self.notify_if_open(document, RoomEvent::CorrectHistory).await;
     }
 
     /// Makes a room apply what other rooms have appended to its log, before it answers the next request.

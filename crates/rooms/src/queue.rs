@@ -4,7 +4,6 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use db::log::Snapshot;
-use db::move_reports::NewReport;
 use model::ids::AccountId;
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::Instant;
@@ -28,23 +27,20 @@ pub struct QueueEntry {
     pub broadcast: bool,
     /// The requests waiting for its seq.
     pub replies: Vec<Reply<i64>>,
-    /// A report of moved text, which is stored once the edits before it are committed, and the peer that sent it.
-    pub report: Option<Box<(u64, NewReport)>>,
     /// When it arrived.
     pub at: Instant,
 }
 
 impl Default for QueueEntry {
     fn default() -> Self {
-        Self { row: None, author: None, broadcast: false, replies: Vec::new(), report: None, at: Instant::now() }
+        Self { row: None, author: None, broadcast: false, replies: Vec::new(), at: Instant::now() }
     }
 }
 
 impl QueueEntry {
     /// Returns the bytes it holds in memory.
     pub fn size(&self) -> usize {
-        let row = self.row.as_ref().map_or(0, |row| row.bytes.len() + row.replaced_text.as_ref().map_or(0, |before| before.text.len()));
-        row + self.report.as_deref().map_or(0, |(_, new)| new.report.len() + new.origins.len())
+        self.row.as_ref().map_or(0, |row| row.bytes.len() + row.replaced_text.as_ref().map_or(0, |before| before.text.len()))
     }
 
     pub fn has_own_transaction(&self) -> bool {

@@ -32,7 +32,6 @@ use super::{RoomError, Rooms, log, wire};
 
 mod audience;
 mod committing;
-mod deletion_entries;
 mod deletions;
 mod final_text;
 mod maintenance;
@@ -197,7 +196,6 @@ impl Room {
                 _ = tick.tick() => {
                     self.renew_audience();
                     self.presence.expire(Instant::now());
-                    self.correct_entries().await;
                     if self.run_maintenance() && self.shared.unregister_if_idle(self.id, events) {
                         return RoomExit::Idle;
                     }
@@ -212,7 +210,7 @@ impl Room {
             }
             self.flush();
             self.flush_audience();
-            self.store_moves().await;
+            self.move_anchors().await;
             self.shared_seq.store(self.seq, Ordering::Relaxed);
         }
     }
@@ -250,11 +248,6 @@ impl Room {
             }
             RoomEvent::HeadAdvanced(seq) => {
                 self.record_remote_head(seq);
-                Ok(())
-            }
-            RoomEvent::CorrectHistory(reply) => {
-                self.correct_entries().await;
-                let _ = reply.send(());
                 Ok(())
             }
             RoomEvent::Access(account, access, reply) => {

@@ -30,12 +30,6 @@ impl WritingSession {
         self.authors.extend(account);
     }
 
-    /// Takes back the part of the session whose checkpoint was removed.
-    pub fn resume(&mut self, began: OffsetDateTime, authors: Vec<AccountId>) {
-        self.started_at = Some(self.started_at.map_or(began, |started_at| started_at.min(began)));
-        self.authors.extend(authors);
-    }
-
     /// Returns the start time, if anything was written, and the authors.
     pub fn start_and_authors(&self) -> (Option<OffsetDateTime>, BTreeSet<AccountId>) {
         (self.started_at, self.authors.clone())

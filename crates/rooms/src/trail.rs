@@ -4,7 +4,6 @@ use bytes::Bytes;
 
 use super::document;
 use super::document::{Damaged, Document};
-use super::past_text::PastText;
 
 /// A stretch ends when its updates outweigh its state by this much, so that encoding a new state stays rare.
 const SLACK_BYTES: usize = 64 << 10;
@@ -54,14 +53,14 @@ impl Trail {
     }
 
     /// Rebuilds the text from just before an update.
-    pub fn text_before(&self, number: usize) -> Result<PastText, Damaged> {
+    pub fn text_before(&self, number: usize) -> Result<String, Damaged> {
         let stretch = self.earlier.iter().chain([&self.current]).find(|stretch| stretch.contains(number)).ok_or(Damaged)?;
         let past = document::new_doc(document::random_client());
         document::apply(&past, &stretch.state)?;
         for update in &stretch.updates[..number - stretch.first] {
             document::apply(&past, update)?;
         }
-        PastText::of(&past)
+        document::text_of(&past)
     }
 
     /// Returns everything that it keeps, oldest first.

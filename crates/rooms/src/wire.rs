@@ -16,8 +16,7 @@ const MODE: u8 = 101;
 const REFUSED: u8 = 102;
 /// Only with `presence=1`: how many people have the page open, and how many of them follow a presenter.
 const AUDIENCE: u8 = 103;
-/// Reports moved text, in both directions. A peer gets reports once it has sent an empty one, and gets its own back
-/// when that is stored.
+/// Reports moved text, in both directions. A peer gets reports once it has sent an empty one.
 const MOVE: u8 = 104;
 
 /// An update with no insertions or deletions.

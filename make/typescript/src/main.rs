@@ -41,7 +41,6 @@ fn add_operations(file: &mut Declarations) {
     file.add_operation::<api::pictures::ReplacePicture>();
     file.add_operation::<api::proposals::FindCandidates>();
     file.add_operation::<api::proposals::GetProposal>();
-    file.add_operation::<api::proposals::RenderEditorText>();
     file.add_operation::<api::readers::ListStoredAccess>();
     file.add_operation::<api::reviews::GetReviewBoard>();
     file.add_operation::<api::samples::ContinueAs>();

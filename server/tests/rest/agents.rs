@@ -208,7 +208,7 @@ async fn an_agents_words_are_marked_by_rest_and_by_socket(db: PgPool) {
 
     let clients: Vec<i64> =
         sqlx::query_scalar("select client from contributions order by first_seq").fetch_all(&world.server.db).await.unwrap();
-    let passage: Vec<Value> = clients[1..].iter().map(|client| json!({ "client": client, "clock": 0, "units": 1 })).collect();
+    let passage: Vec<Value> = clients[1..].iter().map(|client| json!({ "client": client, "units": 1 })).collect();
     let browser = world.server.signed_in_browser(world.bo.person.account).await;
     let asked = browser.request(Method::POST, "/rpc/timeline/who_wrote").json(&json!({ "proposal": id, "passage": passage }));
     let authors: Vec<Value> = TestResponse::send(asked).await.json();

@@ -66,29 +66,6 @@ async fn a_held_backspace_saves_the_text_from_before_its_first_step_once(db: PgP
 }
 
 #[testkit::test]
-async fn a_held_backspace_is_counted_to_its_end(db: PgPool) {
-    let world = World::new(&db).await;
-    let (_server, mut ada) = written(&world, &SENTENCE.repeat(5)).await;
-    backspace(&mut ada, 300).await;
-    let world = world.restarted().await;
-    let counted = sqlx::query_as("select deleted_by, (deleted ->> 'characters')::integer from checkpoints where before_deletion");
-    assert_eq!(counted.fetch_all(&world.db).await.ok(), Some(vec![(world.ada.account.0, 300)]));
-}
-
-#[testkit::test]
-async fn a_cut_that_is_pasted_leaves_only_the_writing_session(db: PgPool) {
-    let world = World::new(&db).await;
-    let (_server, mut ada) = written(&world, &format!("{SENTENCE}The end. ")).await;
-    ada.delete(0, SENTENCE.len().try_into().unwrap()).await;
-    ada.wait_saved().await;
-    assert_eq!(checkpoints(&world).await.len(), 1);
-    ada.insert(length(&ada), SENTENCE).await;
-    ada.wait_saved().await;
-    let world = world.restarted().await;
-    assert_eq!(checkpoints(&world).await, [(3, format!("The end. {SENTENCE}"))]);
-}
-
-#[testkit::test]
 async fn a_wipe_saves_what_a_colleague_has_just_written_in_another_process(db: PgPool) {
     let world = World::new(&db).await;
     let (_server, mut ada) = written(&world, SENTENCE).await;

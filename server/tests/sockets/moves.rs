@@ -1,6 +1,4 @@
-//! Message 104: a page reports moved text. The server passes the report on, moves the anchors inside, and stores the report.
-
-mod stored;
+//! Message 104: a page reports moved text. The server passes the report on, and moves the anchors inside.
 
 use api::threads::{ListThreads, StartThread};
 use model::thread::{Anchor, Kind, NewThread, ThreadTarget};

@@ -6,10 +6,8 @@ import { ySyncAnnotation } from "y-codemirror.next";
 import { architectureLoader } from "./architecture/loader.ts";
 import { Binding } from "./setup/binding.ts";
 import { remoteCarets } from "../sync/presence/carets.ts";
-import { withFollowUps } from "./basics/follow-ups.ts";
 import { cleanInput } from "./basics/clean-text.ts";
-import { beforeOtherInput } from "../base/keys/early-input.ts";
-import { enterEarlyInput, keepKeysWhileLocked } from "./typing/type-ahead.ts";
+import { keepKeysWhileLocked } from "./typing/type-ahead.ts";
 import { typeOverLines } from "./typing/type-over.ts";
 import { MARGINS, textEditing } from "./basics/text-editing.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person, Position } from "../base/contract/contract.ts";
@@ -76,13 +74,10 @@ class Editor implements EditorHandle {
   #peopleContainer: Element | null = null;
   #bar: PeopleBar | null = null;
   #ready = false;
-  #isNewDesign = false;
   #refused = false;
   #connecting = true;
   #edited = false;
   #destroyed = false;
-  /** Loaded once, because two imports can finish in either order, and a notice lists edits in the order in which they were made. */
-  #noticeCode: Promise<typeof import("./setup/plugins/index.ts")> | undefined;
 
   constructor(root: HTMLElement, options: EditorOptions, emit: Emit) {
     this.#emit = emit;
@@ -95,10 +90,9 @@ class Editor implements EditorHandle {
     this.#suggestionMarks = new SuggestionMarks(text, this.#shared.suggestions);
     this.#binding = new Binding(this.#shared, this.#suggestionMarks);
     this.#presence = new PresenceTracker(options, awareness, (people) => this.#updatePeople(people));
-    const dispatch = anchoredDispatch(MARGINS.top);
     this.#view = new EditorView({
       parent: root,
-      dispatchTransactions: (transactions, view) => dispatch(withFollowUps(transactions, view), view),
+      dispatchTransactions: anchoredDispatch(MARGINS.top),
       state: EditorState.create({ doc: text.toString(), extensions: this.#extensions(root) }),
     });
     this.#place = new EditorPlace(root, this.#view, emit);
@@ -108,7 +102,6 @@ class Editor implements EditorHandle {
     void this.#shared.ready.then(() => {
       if (this.#destroyed) return;
       this.#ready = true;
-      this.#isNewDesign = history.state === "new-design";
       this.#bind();
       this.#resolve();
       this.#place.onReady();
@@ -208,8 +201,7 @@ class Editor implements EditorHandle {
   readonly #onDoubt = (doubt: Doubt): void => {
     const text = (): string => (this.#destroyed ? "" : this.#view.state.doc.toString());
     const host = { text, goTo: (offset: number) => this.goTo(offset), focus: () => this.#view.focus() };
-    this.#noticeCode ??= whenLoaded(() => import("./setup/plugins/index.ts"));
-    void this.#noticeCode.then(({ showDoubt }) => showDoubt(doubt, host));
+    void whenLoaded(() => import("./setup/plugins/index.ts")).then(({ showDoubt }) => showDoubt(doubt, host));
   };
 
   #extensions(root: HTMLElement): Extension {
@@ -239,21 +231,11 @@ class Editor implements EditorHandle {
   }
 
   async #loadPlugins(): Promise<void> {
-    const onFailure = (error: unknown): never => {
-      this.#enterEarlyInput();
-      throw error;
-    };
-    const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts").catch(onFailure));
+    const { plugins } = await whenLoaded(() => import("./setup/plugins/index.ts"));
     if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared, emit: this.#emit })) });
-    // As late as possible, because the plugins decide what Enter and a paste do.
-    this.#enterEarlyInput();
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
   }
-
-  readonly #enterEarlyInput = (): void => {
-    if (!this.#destroyed) enterEarlyInput(this.#view, this.#isNewDesign);
-  };
 
   /** The presence bar loads only once someone else is present. */
   #updatePeople(people: readonly Person[]): void {
@@ -287,7 +269,6 @@ class Editor implements EditorHandle {
       this.#updateAccess();
       this.#resolve();
       placeInitialCaret(this.#view, this.#place);
-      beforeOtherInput(this.#enterEarlyInput);
     };
     // Until the mode's code has loaded, the text stays read-only.
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);

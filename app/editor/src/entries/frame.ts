@@ -34,9 +34,7 @@ import { listenForShortcuts } from "../features/shortcuts/listen.ts";
 import { textCommands } from "../base/keys/text-commands.ts";
 import { installContinueAs } from "../features/page/signing-in/continue-as.ts";
 import { installFolds } from "../features/page/folds.ts";
-import { installPrinting } from "../base/print/printing.ts";
-import { singleKey } from "../base/keys/single-keys.ts";
-import { keepEarlyInput, returnEarlyInput } from "../base/keys/early-input.ts";
+import { isSingleKey } from "../base/keys/single-keys.ts";
 import { installLinkTargets } from "../markdown/anchors/link-targets.ts";
 import { sendBrowserZone } from "../features/page/browser-zone.ts";
 import { localiseTimes } from "../features/page/local-times.ts";
@@ -131,9 +129,7 @@ const quorum = {
   recall,
   pasteList,
   openDialog,
-  keepEarlyInput,
-  returnEarlyInput,
-  singleKey,
+  isSingleKey,
   isTyping,
   margin: margin as MarginHandle,
   wakeOnUse,
@@ -275,7 +271,6 @@ installEnlargeButtons();
 keepFragmentThroughSignIn();
 installLinkTargets();
 installFolds();
-installPrinting();
 installContinueAs();
 enhanceTemplateFields();
 installCommentFields();

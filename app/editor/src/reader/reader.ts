@@ -3,7 +3,6 @@ import type { Emit, Position, ReaderHandle, ReaderOptions, ReadThread } from "..
 import { revealTarget } from "../markdown/anchors/link-targets.ts";
 import { showDesignCards } from "../markdown/references/design-cards.ts";
 import { visitCard } from "../embeds/marks/visit-card.ts";
-import { prepareForPrint } from "../base/print/printing.ts";
 import { focusInPlace } from "../base/viewport/focus.ts";
 import { followOutline } from "../base/viewport/outline.ts";
 import { PlaceKeeper } from "../base/viewport/place/place-keeper.ts";
@@ -67,10 +66,8 @@ class Reader implements ReaderHandle {
     this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));
     revealTarget();
     this.#found = revealSearchHits(root);
-    const blocks = enhance(root, { changed: this.#onEnhanced, open: this.#openOn, comment: (drawing) => this.#selection.compose(false, rangeAround(drawing)) });
     this.#cleanups = [
-      blocks.stop,
-      prepareForPrint(blocks.finish),
+      enhance(root, { changed: this.#onEnhanced, open: this.#openOn, comment: (drawing) => this.#selection.compose(false, rangeAround(drawing)) }),
       watchTranslation(root, () => {
         for (const map of [source.shown, source.old]) map?.reset();
         this.#onEnhanced();

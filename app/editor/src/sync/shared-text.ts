@@ -92,7 +92,6 @@ export class SharedText {
       unsent: () => this.#ledger.size,
       synced: () => this.#connection?.synced ?? false,
       onWritten: this.#refreshStatus,
-      onMemories: (memories) => this.#destroyed || this.#moveLink.remember(memories),
     });
     this.suggestions = new SuggestionSender({
       post: (suggested) => postSuggestions(proposal, suggested, account),
@@ -103,15 +102,14 @@ export class SharedText {
       random: Math.random,
     });
     this.#moveLink = new MoveLink(this.moves, {
+      key: `${account} ${proposal}`,
       send: (report) => {
         this.#flush();
         this.#connection?.sendMove(report);
       },
-      store: (memory) => this.#copy.storeMemory(memory),
       isSaved: () => this.#ledger.size === 0,
-      isSynced: () => this.#connection?.synced ?? false,
       mayWrite: () => this.#mode === "writing" && !this.refused,
-      onDoubt,
+      onDoubt: onDoubt ?? (() => undefined),
     });
     this.#unwatch = registerOpenText({
       proposal,
@@ -265,7 +263,7 @@ export class SharedText {
     clearTimeout(timeout);
     if (this.#destroyed) return;
     this.#addLoaded(unsent);
-    this.#moveLink.begin();
+    this.#moveLink.receive();
     if (found) this.#resolveReady();
     if (found && parked?.wasCopied) this.#connection.wantsWhole = false;
     // After a restore from a backup, the server may also lack text that it once acknowledged.
@@ -302,7 +300,6 @@ export class SharedText {
       this.#copy.addLocal(id, update);
       this.#connection?.sendUpdate(id, update);
     }
-    if (fresh.length > 0) this.#moveLink.noteEdits();
   };
 
   readonly #onTypingPause = (): void => {
@@ -329,10 +326,6 @@ export class SharedText {
     this.#lastStatus = key;
     this.#emit(event);
   };
-
-  get isConnected(): boolean {
-    return this.#connection?.link === "open";
-  }
 
   get #syncState(): SyncState {
     const { oldest, size } = this.#ledger;
@@ -377,8 +370,6 @@ export class SharedText {
     this.#flush();
     // A page entering the back/forward cache cannot finish the write, and does it on return.
     if (!persisted) void this.#copy.flush();
-    this.#moveLink.leave();
-    if (persisted) addEventListener("pageshow", () => this.#destroyed || this.#moveLink.resume(), { once: true });
     this.suggestions.flush();
   };
 }

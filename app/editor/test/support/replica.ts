@@ -1,5 +1,4 @@
 /** A page without an editor: a text, a caret and undo, on a socket whose frames wait until the test delivers them. */
-import { equalFlat } from "lib0/array";
 import * as Y from "yjs";
 
 import * as protocol from "../../src/sync/connection/protocol.ts";
@@ -38,8 +37,6 @@ export class Replica {
   #socket: Socket | null = null;
   #isSynced = false;
   #clipboard = "";
-  #memory: string | null = null;
-  #storedUpdates = 0;
 
   constructor(
     private client: number,
@@ -47,7 +44,7 @@ export class Replica {
     /** Another program reports nothing. */
     readonly reports = true,
   ) {
-    this.#load();
+    this.#load(null);
   }
 
   get text(): string {
@@ -72,43 +69,26 @@ export class Replica {
     [this.#socket, this.#isSynced, this.inbox, this.#outbox] = [null, false, [], []];
   }
 
-  /** Closes the tab and opens another. The text survives in the offline copy. A tab that `isKilled` stores nothing at its end. */
-  async reload(isKilled = false): Promise<void> {
+  /** The text survives in the offline copy. A page that `forgets` has lost its tab's storage. */
+  async reload(forgets = false): Promise<void> {
     await this.disconnect();
-    if (!isKilled) {
-      this.moves.checkDoubtsNow();
-      this.#store();
-    }
-    const state = Y.encodeStateAsUpdate(this.doc);
+    const saved = saveMoves(this.moves, this.#reports.splice(0));
     this.client += 10;
-    this.#load();
-    this.#reports = loadMoves(this.moves, this.#memory === null ? [] : [this.#memory]).reports;
-    Y.applyUpdate(this.doc, state, this);
-    this.caret = 0;
-    for (const report of [...this.#reports]) this.moves.hear(report);
-    this.#store();
-  }
-
-  /** Stores the memory if the page has edited since, as a page does after a moment. */
-  storeEdits(): void {
-    if (this.updates > this.#storedUpdates) this.#store();
-  }
-
-  #store(): void {
-    this.#storedUpdates = this.updates;
-    if (this.moves.traces.all.length > 0) this.#memory = saveMoves(this.moves, { reports: this.#reports, doubts: [] });
+    this.#load(Y.encodeStateAsUpdate(this.doc));
+    if (!forgets) this.#reports = loadMoves(this.moves, saved);
+    for (const report of this.#reports) this.moves.hear(report);
   }
 
   async send(count = Infinity): Promise<void> {
-    for (const frame of take(this.#outbox, count)) await this.#socket!.send(frame);
+    for (const frame of take(this.#outbox, count)) {
+      await this.#socket!.send(frame);
+      const sent = protocol.decode(frame);
+      if (sent.type === "move") this.#reports.shift();
+    }
   }
 
   receive(count = Infinity): void {
-    // The confirmation of a report takes no turn.
-    const news = this.inbox.splice(0).filter((frame) => !this.#confirms(protocol.decode(frame)));
-    const frames = take(news, count);
-    this.inbox.push(...news);
-    for (const frame of frames.map(protocol.decode)) {
+    for (const frame of take(this.inbox, count).map(protocol.decode)) {
       if (frame.type === "step-1") {
         this.#outbox.push(protocol.step2(Y.encodeStateAsUpdate(this.doc, frame.vector)), ...this.#reports.map(protocol.move));
         this.#isSynced = true;
@@ -116,13 +96,7 @@ export class Replica {
       if (frame.type === "move" && this.reports) this.moves.hear(frame.report);
       if (frame.type === "step-2" || frame.type === "update") Y.applyUpdate(this.doc, frame.update, this);
       this.moves.settle();
-      if (frame.type === "step-2") this.moves.doubts.awaitsReports = false;
     }
-  }
-
-  #confirms(frame: protocol.Incoming): boolean {
-    const at = frame.type === "move" ? this.#reports.findIndex((report) => equalFlat(report, frame.report)) : -1;
-    return at >= 0 && this.#reports.splice(at, 1).length > 0;
   }
 
   select(at: number): this {
@@ -183,12 +157,13 @@ export class Replica {
     return this;
   }
 
-  #load(): void {
+  #load(state: Uint8Array | null): void {
     this.doc = new Y.Doc();
     this.doc.clientID = this.client;
     const text = this.doc.getText("content");
     this.moves = new Moves(text);
     this.undo = new TextUndo(this.moves, { trackedOrigins: new Set([HAND]), captureTimeout: Infinity });
+    if (state) Y.applyUpdate(this.doc, state, this);
     this.moves.caret.host = { selected: () => ({ anchor: this.caret, head: this.caret }), select: ({ head }) => (this.caret = head) };
     // A report is made before its update is emitted, and must follow that update.
     const fresh: Uint8Array[] = [];
@@ -231,14 +206,12 @@ export async function settle(...replicas: Replica[]): Promise<void> {
       await replica.send();
     }
   }
-  for (const { moves } of replicas) moves.checkDoubtsNow();
+  // A page tells its user of a fault that has lasted from one check to the next.
+  for (const { moves } of [...replicas, ...replicas]) moves.checkDoubts();
 }
 
-/**
- * Passes frames on as a room does, in this process. It has no comments, and takes every report on trust. A page that
- * connects gets the `newest` reports.
- */
-export function relay(text: string, newest = Infinity): Connect {
+/** Passes frames on as a room does, in this process. It has no comments, and takes every report on trust. */
+export function relay(text: string): Connect {
   const doc = new Y.Doc();
   doc.clientID = 1;
   doc.getText("content").insert(0, text);
@@ -249,14 +222,12 @@ export function relay(text: string, newest = Infinity): Connect {
   doc.on("update", (update: Uint8Array, from: unknown) => broadcast(protocol.update(update), from));
   return (inbox) => {
     inboxes.add(inbox);
-    inbox.push(protocol.step1(Y.encodeStateVector(doc)), ...reports.slice(-newest));
+    inbox.push(protocol.step1(Y.encodeStateVector(doc)), ...reports);
     const send = (bytes: Uint8Array): void => {
       const frame = protocol.decode(bytes);
       if (frame.type === "step-1") inbox.push(protocol.step2(Y.encodeStateAsUpdate(doc, frame.vector)));
       if (frame.type === "step-2" || frame.type === "update") Y.applyUpdate(doc, frame.update, inbox);
-      if (frame.type !== "move") return;
-      if (!reports.some((known) => equalFlat(known, bytes))) reports.push(bytes) && broadcast(bytes, inbox);
-      inbox.push(bytes);
+      if (frame.type === "move") reports.push(bytes) && broadcast(bytes, inbox);
     };
     return { send, close: () => void inboxes.delete(inbox) };
   };

@@ -8,7 +8,6 @@ import { type Replica, settle } from "./replica.ts";
 export const FIRST_TEXT = Array.from({ length: 8 }, (_, line) => `a${line}0x a${line}1x a${line}2x a${line}3x \n`).join("");
 
 const STEPS = 60;
-const INTERRUPTED_STEPS = [20, 40];
 const WORD = /[aw]\d+x /g;
 
 export interface Comments {
@@ -25,8 +24,6 @@ export interface Outcome {
   faults: string[];
   comments: number;
   detached: number;
-  /** Who typed each word that was not in the first text. */
-  typists: Map<string, Replica>;
 }
 
 /** What a person did, and what takes it back. */
@@ -40,7 +37,7 @@ function difference(before: string, after: string): string {
   return `${old.join("/")} → ${now.join("/")}`.replaceAll("x ", "·");
 }
 
-export const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
+const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
 
 class Oracle {
   /** For each word, the words that stood to its left and right in its line when it was written. */
@@ -116,20 +113,17 @@ class Hands {
 export interface Conditions {
   /** Whether pages go offline and reload. */
   isRough: boolean;
-  /** Called twice in a game, once all have left, to close the room or restart the server. Tabs are then also killed. */
-  interrupt?: () => Promise<void>;
   comments?: Comments;
   log?: (line: string) => void;
 }
 
-export async function restructure(people: Replica[], seed: number, { isRough, interrupt, comments, log }: Conditions): Promise<Outcome> {
+export async function restructure(people: Replica[], seed: number, { isRough, comments, log }: Conditions): Promise<Outcome> {
   const next = random(seed * 7919 + 1);
   const pick = <T>(some: readonly T[]): T | undefined => some[next(some.length)];
   const oracle = new Oracle();
   const all = people.map((person) => new Hands(person));
   /** Each edit with the lines' words that it touched, and the Yjs state from which the others could know of it. */
   const edits: { person: Replica; words: string[]; isMove: boolean; unseenBy: Set<Replica> }[] = [];
-  const typists = new Map<string, Replica>();
   let [written, crossings] = [0, 0];
   const note = (person: Replica, words: string[], isMove: boolean): void => {
     const crossed = edits.filter(
@@ -146,7 +140,6 @@ export async function restructure(people: Replica[], seed: number, { isRough, in
   function type({ person, deeds, pending }: Hands): void {
     const [word, at] = [`w${written++}x `, pick(gapsOf(person.text)) ?? 0];
     const [left, right] = lineAt(person.text, at).map(wordsOf) as [string[], string[]];
-    typists.set(word, person);
     oracle.neighbours.set(word, [left, right]);
     oracle.standBeside(word, left, right);
     oracle.touch(person, [word]);
@@ -219,20 +212,8 @@ export async function restructure(people: Replica[], seed: number, { isRough, in
     if (found && (await comments?.add(person, found.index, found.index + found[0].length - 1))) oracle.comments.push(wordsOf(found[0]));
   }
 
-  async function closeTab(hands: Hands): Promise<void> {
-    hands.deeds = [];
-    const isKilled = interrupt !== undefined && next(2) === 0;
-    log?.(`${people.indexOf(hands.person)} ${isKilled ? "is killed" : "closes the tab"}`);
-    await hands.person.reload(isKilled);
-  }
-
   await settle(...people);
   for (let step = 0; step < STEPS; step++) {
-    if (interrupt && INTERRUPTED_STEPS.includes(step)) {
-      log?.("all leave");
-      for (const hands of all) await (hands.pending.length === 0 && next(2) === 0 ? closeTab(hands) : hands.person.disconnect());
-      await interrupt();
-    }
     const hands = pick(all)!;
     const { person, pending } = hands;
     const [choice, before] = [next(20), person.text];
@@ -251,7 +232,10 @@ export async function restructure(people: Replica[], seed: number, { isRough, in
                   ? comment
                   : null;
     await act?.(hands);
-    if (!act && isRough) await (choice === 19 ? closeTab(hands) : person.disconnect());
+    if (!act && isRough) {
+      if (choice === 19) hands.deeds = [];
+      await (choice === 19 ? person.reload() : person.disconnect());
+    }
     log?.(
       `${people.indexOf(person)} ${act ? act.name || "goes on" : choice === 19 ? "reload" : "offline"}: ${difference(before, person.text)}`,
     );
@@ -263,7 +247,6 @@ export async function restructure(people: Replica[], seed: number, { isRough, in
       if (other.text !== unheard)
         log?.(`  ${people.indexOf(other)} ${other.updates > updates ? "repairs" : "hears"}: ${difference(unheard, other.text)}`);
       if (other.inbox.length === 0) other.moves.checkDoubts();
-      if (interrupt) other.storeEdits();
     }
     for (const edit of edits)
       if (edit.person.isOnline && edit.person.isIdle)
@@ -283,6 +266,5 @@ export async function restructure(people: Replica[], seed: number, { isRough, in
       faults.push(`the comment on ${words.join("")}is on ${passage}`);
   });
   const detached = passages.filter((passage, at) => passage === null && oracle.comments[at]!.some((word) => text.includes(word))).length;
-  const notices = people.reduce((sum, { doubts }) => sum + doubts.length, 0);
-  return { crossings, notices, faults, comments: passages.length, detached, typists };
+  return { crossings, notices: people.reduce((sum, { doubts }) => sum + doubts.length, 0), faults, comments: passages.length, detached };
 }

@@ -5,7 +5,6 @@ use leptos::ev::{KeyboardEvent, SubmitEvent};
 use leptos::html::Input;
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::script::dir_attribute;
 
 use crate::components::{Call, Toasts, focus_first};
 
@@ -21,7 +20,6 @@ pub fn BarTitle(
     on_renamed: Callback<String>,
 ) -> impl IntoView {
     let shown = move || title.with(|title| spell_out(title));
-    let dir = move || title.with(|title| dir_attribute(title));
     let content = move || {
         if renaming.get() {
             view! { <TitleField team=team.clone() number before=title.get_untracked() renaming on_renamed/> }.into_any()
@@ -34,7 +32,7 @@ pub fn BarTitle(
             renaming.set(true);
         }
     };
-    view! { <h1 tabindex="-1" title=shown dir=dir class:editable=move || may_rename.get() on:click=start>{content}</h1> }.into_any()
+    view! { <h1 tabindex="-1" title=shown class:editable=move || may_rename.get() on:click=start>{content}</h1> }.into_any()
 }
 
 /// Saves on Enter and when the focus leaves. Escape or an empty field keeps the title.

@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 use model::account::Person;
-use model::script::dir_attribute;
 use time::{OffsetDateTime, UtcOffset};
 
 use crate::components::Avatar;
@@ -31,8 +30,6 @@ pub fn Row(
     /// An [`author_mark`] or an icon.
     mark: AnyView,
     title: AnyView,
-    /// The title's direction, from [`dir_attribute`] or [`marked_dir`].
-    dir: Option<&'static str>,
     /// Stands beside the title, as in "D-12 · Ada King".
     from: AnyView,
     /// The second line. A link in it needs the class `above`.
@@ -45,7 +42,7 @@ pub fn Row(
         <li>
             <span class="row-mark">{mark}</span>
             <div class="row-name">
-                <a class="open" dir=dir href=move || href.get() aria-label=move || name.map(|name| name.get())>{title}</a>
+                <a class="open" href=move || href.get() aria-label=move || name.map(|name| name.get())>{title}</a>
                 " "
                 <span class="row-from">{from}</span>
             </div>
@@ -56,11 +53,6 @@ pub fn Row(
         </li>
     }
     .into_any()
-}
-
-/// Returns the direction of a title in which a search has marked words.
-pub fn marked_dir(html: &str) -> Option<&'static str> {
-    dir_attribute(&html.replace("<mark>", "").replace("</mark>", ""))
 }
 
 /// Grey for an author without an account, and blank for an unknown one.

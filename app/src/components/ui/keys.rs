@@ -9,7 +9,7 @@ use crate::editor;
 
 /// Returns the key if it is a shortcut: pressed without a system modifier, and outside any field, menu or dialog.
 pub fn shortcut_key(event: &KeyboardEvent) -> Option<String> {
-    editor::single_key(event).filter(|_| !event.default_prevented())
+    (editor::is_single_key(event) && !event.default_prevented()).then(|| event.key())
 }
 
 /// Submits a form on Command+Enter or Control+Enter, or presses its button with `data-usual` if it has one. Listen on the form itself, so

@@ -66,7 +66,8 @@ fn DecisionRecord(team: String, decision: decision::Decision, changed: Callback<
         <header class="decision-head">
             <div class="head">
                 <h1><span class="muted">"Decision: "</span>{spell_out(&decision.title)}</h1>
-                <div class="acts"><button type="button" class="button to-print">"Print"</button></div>
+                // Fails only if printing is disabled.
+                <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
                 <nav class="crumbs" aria-label="Breadcrumb">
                     <TeamCrumb slug=team.clone()/>
                     <a href=links::design(&team, number)><DesignName team=team.clone() number/></a>

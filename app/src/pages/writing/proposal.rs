@@ -30,8 +30,6 @@ mod reading;
 pub(crate) mod recovery;
 mod refresh;
 mod request_note;
-mod restore_dialog;
-pub(crate) mod restore_notice;
 mod reviewers;
 pub(crate) mod route;
 pub(crate) mod send_dialog;

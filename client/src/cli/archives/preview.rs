@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::fmt::Write;
 use std::path::Path;
 
-use archive::{Action, Author, CUT_TITLE, ImportState, Row, TWO_TITLES, decode};
+use archive::{Action, Author, CUT_TITLE, ImportState, Row, decode};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -62,7 +62,6 @@ pub fn correct(rows: &mut [Row], file: &Path) -> Result<BTreeMap<String, Correct
         }
         if row.action == Action::Create {
             row.number = correction.number.or(row.number);
-            row.warnings.retain(|warning| correction.title.is_none() || !warning.starts_with(TWO_TITLES));
             row.title = correction.title.unwrap_or_else(|| row.title.clone());
             correction.state = correction.state.or(correction.successor.as_ref().map(|_| ImportState::Superseded));
             row.state = correction.state.unwrap_or(row.state);

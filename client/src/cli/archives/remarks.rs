@@ -14,5 +14,10 @@ pub fn would_publish(source: &Source, row: &Row, known: impl FnOnce() -> Vec<Str
         return false;
     }
     // A file that cannot be read is named when it is sent.
-    dialect::find_new_remark(&source.text(&row.path).unwrap_or_default(), known).is_some()
+    let remarks = dialect::hidden_remarks(&source.text(&row.path).unwrap_or_default());
+    if remarks.is_empty() {
+        return false;
+    }
+    let published: Vec<String> = known().iter().flat_map(|text| dialect::hidden_remarks(text)).collect();
+    remarks.iter().any(|remark| !published.contains(remark))
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use archive::dialect::{self, Paths};
 use archive::web_file::WebFile;
-use archive::{Entry, Inventory, MAX_ENTRIES, MAX_UNPACKED_BYTES, VAULT_SETTINGS, attachment, decode};
+use archive::{Entry, Inventory, MAX_ENTRIES, MAX_UNPACKED_BYTES, attachment, decode};
 use model::file_path::{self, FileKind, MAX_DEPTH};
 use walkdir::WalkDir;
 
@@ -186,14 +186,7 @@ impl Source {
                 _ => {}
             }
         }
-        entries.extend(self.is_in_vault().then(|| Entry { path: format!("{}{VAULT_SETTINGS}", self.scope), ..Entry::default() }));
         entries
-    }
-
-    /// Obsidian's settings are not among the files if they lie above the folder, or if git ignores them.
-    fn is_in_vault(&self) -> bool {
-        let Store::Folder(root) = &self.store else { return false };
-        resolve(&root.join(&self.scope)).is_ok_and(|folder| folder.ancestors().any(|folder| folder.join(VAULT_SETTINGS).is_dir()))
     }
 
     /// Returns the entries, followed by each PDF and picture with a name that their texts link to, also outside the scope.

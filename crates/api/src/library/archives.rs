@@ -9,7 +9,7 @@ pub use self::corrections::{CorrectImport, ImportedDesign, ImportedDesigns, List
 pub use self::identity::{
     ExchangedText, ExchangedTexts, FileName, FollowStatus, ListExchanges, RecordExchange, RememberChoices, Superseded, Ties, UnlinkFiles,
 };
-pub use self::plan::{Action, Author, DecodedFile, Entry, Facts, HeadingPlace, ImportState, PictureFile, Plan, Row, TextFile};
+pub use self::plan::{Action, Author, DecodedFile, Entry, Facts, ImportState, PictureFile, Plan, Row, TextFile};
 use crate::pictures::MappedPictureSchema;
 use crate::rest::Route::{Get, Post};
 use crate::rest::{Answer, ToSchema};

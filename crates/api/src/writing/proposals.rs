@@ -33,10 +33,6 @@ operations! {
     /// Renders one of a proposal's texts. The live text includes only committed edits.
     ReadProposal { proposal: ProposalId, side: ComparisonSide } -> RenderedText, rpc: "/rpc/proposals/read", continue_as: true;
 
-    /// Renders the editor's text, which may be ahead of the server's, as the live text is rendered. Changes nothing.
-    RenderEditorText { proposal: ProposalId, text: String } -> RenderedText,
-        rpc: "/rpc/proposals/render", typescript: true, continue_as: true, limit: Text;
-
     /// Compares two of a proposal's texts, and marks the sections that the caller has viewed.
     CompareSides {
         proposal: ProposalId,
@@ -201,6 +197,9 @@ operations! {
         review_by: Option<String>,
         answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
+
+    /// Restores the live text to a revision, as an ordinary edit that can be undone. Role: editor. Conflicts: `held`, `read-only`.
+    RestoreRevision { proposal: ProposalId, revision: i32 } -> (), rpc: "/rpc/proposals/put_back", continue_as: true;
 
     /// Changes an open proposal's title, and before the first merge its design's. Role: editor.
     #[derive(ToSchema)]

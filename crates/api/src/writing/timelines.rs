@@ -1,6 +1,6 @@
 //! Timelines: a proposal's earlier texts, their authors, and restoring them.
 
-use model::ids::{AccountId, ProposalId};
+use model::ids::ProposalId;
 use model::page::Page;
 use model::revision::ComparisonSide;
 use model::timeline::{Authorship, ClientSpan, RestoreResult, TimelineEntry, TimelinePoint};
@@ -20,19 +20,9 @@ operations! {
         proposal: ProposalId,
         #[serde(deserialize_with = "input::side", serialize_with = "input::write_word")]
         text: ComparisonSide,
-        /// The ids of the people whose changes the caller has agreed to remove; a former member has none. Omit it to agree for everybody.
-        #[serde(default)]
-        named: Option<Vec<Option<AccountId>>>,
     } -> RestoreResult, rpc: "/rpc/timeline/restore", continue_as: true;
 
-    /// Returns the authors of a passage of the live text (at most 10,000 spans), largest share first.
+    /// Returns the authors of a passage of the live text (at most 1,000 spans), largest share first.
     GetPassageAuthors { proposal: ProposalId, passage: Vec<ClientSpan> } -> Vec<Authorship>,
-        rpc: "/rpc/timeline/who_wrote", typescript: true, continue_as: true, limit: LongForm;
-}
-
-impl RestoreText {
-    /// A restore that removes anybody's changes without asking.
-    pub fn new(proposal: ProposalId, text: ComparisonSide) -> Self {
-        Self { proposal, text, named: None }
-    }
+        rpc: "/rpc/timeline/who_wrote", typescript: true, continue_as: true;
 }

@@ -2,9 +2,9 @@
 
 use super::lines::has_columns;
 use super::outline::Section;
-use super::{Fields, TITLE_KEYS, is_field, is_status};
+use super::{Fields, is_field, is_status};
 use crate::markup::{plain, without_marker};
-use crate::{HeadingPlace, notices, status};
+use crate::{notices, status};
 
 /// Fields stand in this many lines before the title, and as many after it.
 const HEAD_LINES: usize = 60;
@@ -28,20 +28,14 @@ impl Fields {
         let kinds: Vec<Kind<'_>> = sections.iter().take(MAX_SECTIONS).map(kind).collect();
         let first = kinds.iter().position(|kind| matches!(kind, Kind::Other));
         let title = first.filter(|index| is_title(&sections[*index], &sections[..*index], &kinds));
+        // Beside a field that has the title, a lower heading is a section's.
+        self.heading =
+            title.filter(|index| sections[*index].level == 1 || self.get(&["title"]).is_none()).map(|index| plain(sections[index].heading));
         // `outer` is the level of the highest section since the title.
         let (mut room, mut outer) = (HEAD_LINES, None::<usize>);
         for (index, (section, kind)) in sections.iter().zip(kinds).enumerate() {
             match kind {
-                Kind::Other if title == Some(index) => {
-                    room = HEAD_LINES;
-                    // Below a field that has the title, a lower heading is a section's.
-                    let is_section = section.level > 1 && self.get(&TITLE_KEYS).is_some();
-                    self.heading = (!is_section).then(|| plain(section.heading));
-                    self.heading_place = HeadingPlace {
-                        is_first: self.get(&["feature name"]).is_none() && !sections[0].lines.iter().any(|line| is_prose(line)),
-                        is_only: section.level == 1 && sections[index + 1..].iter().all(|later| later.level > 1),
-                    };
-                }
+                Kind::Other if title == Some(index) => room = HEAD_LINES,
                 Kind::Other => {
                     self.read_body(section, outer.is_none());
                     outer = Some(outer.map_or(section.level, |level| level.min(section.level)));

@@ -1,7 +1,7 @@
 //! The fields in a line or in a table's row.
 
 use super::{Fields, is_field, is_status, normal};
-use crate::markup::{unquoted, without_marker};
+use crate::markup::without_marker;
 use crate::status::is_among;
 
 impl Fields {
@@ -10,8 +10,7 @@ impl Fields {
             return self.read_row(line, after);
         }
         for (key, value) in parts(without_marker(line)).into_iter().filter_map(pair) {
-            let value = value.trim_start_matches(['*', '_', ':']).trim_end_matches('\\');
-            let value = unquoted(value);
+            let value = value.trim_start_matches(['*', '_', ':']).trim_end_matches('\\').trim().trim_matches('"');
             self.add(key, &if value.is_empty() { value_below(key, after) } else { value.into() });
         }
     }
@@ -67,7 +66,7 @@ fn parts(line: &str) -> Vec<&str> {
     parts
 }
 
-pub(super) fn pair(part: &str) -> Option<(&str, &str)> {
+fn pair(part: &str) -> Option<(&str, &str)> {
     let marks = [("**", "**"), ("__", "__"), ("<b>", "</b>"), ("<strong>", "</strong>"), ("*", "*"), ("_", "_")];
     let emphasised = marks.into_iter().filter_map(|(start, end)| part.strip_prefix(start)?.split_once(end));
     let dashed = [" - ", " – ", " — ", "\t"].into_iter().filter_map(|dash| part.split_once(dash));

@@ -81,7 +81,6 @@ fn renamed_folder<'a>(new: &'a str, old: &'a str) -> Option<(&'a str, &'a str)> 
 fn recognise(row: &mut Row, facts: &Facts, design: &StoredDesign) {
     row.moved = design.source.as_ref().is_none_or(|source| source.path != row.path);
     row.action = if is_known(row, facts, design) { Action::Same } else { Action::Change };
-    row.warnings.retain(|warning| !warning.starts_with(titles::TWO_TITLES));
     row.warnings.extend(titles::warn_if_cut(&design.title, &row.title));
     (row.number, row.title, row.parent) = (Some(design.number), design.title.clone(), None);
     row.why.clear();

@@ -22,14 +22,11 @@ impl<'a> Series<'a> {
     pub fn new(designs: &[(&'a str, &'a str, &'a Facts)], taken: &[i32]) -> Self {
         let stems: Vec<&str> = designs.iter().map(|(_, stem, _)| *stem).collect();
         let mut by_prefix: HashMap<&str, BTreeSet<i32>> = HashMap::new();
-        for found in stems.iter().filter(|stem| !stem.starts_with('0') || stem.contains(' ')).filter_map(|stem| names::split(stem)) {
+        for found in stems.iter().filter_map(|stem| names::split(stem)) {
             by_prefix.entry(found.prefix).or_default().insert(found.number);
         }
         // Among other designs, `phase-1` to `phase-3` are no series.
         by_prefix.retain(|_, numbers| numbers.len() >= 3 && (numbers.len() * 2 > stems.len() || numbers.first() >= Some(&1_000)));
-        // "1 Intro", "2 Queues" and "3 Mail" count up, but "3 ways to shard", "5 whys" and "12 factors" do not.
-        let counts_up = |numbers: &BTreeSet<i32>| numbers.iter().any(|first| numbers.range(*first..first + 3).count() == 3);
-        by_prefix.retain(|prefix, numbers| !prefix.is_empty() || counts_up(numbers));
         let mut series = Self {
             prefixes: by_prefix.into_keys().collect(),
             numbers: taken.iter().copied().collect(),

@@ -50,53 +50,6 @@ fn callouts_become_alerts_and_properties_a_list() {
 }
 
 #[test]
-fn outlines_diagrams_toggles_and_highlights_become_standard_markdown() {
-    for (written, standard) in [
-        ("```mermaidjs\ngraph\na ==> b\n```\n", "```mermaid\ngraph\na ==> b\n```\n"),
-        ("A.\n\n+++\nMore\n\nB.\n+++\n\nC.\n", "A.\n\n<details>\n<summary>More</summary>\n\nB.\n\n</details>\n\nC.\n"),
-        (
-            "A.\n++++\n## Out *of* `a<b`\n+++\nIn\n+++\n++++\n",
-            "A.\n\n<details>\n<summary><h2>Out <em>of</em> <code>a&lt;b</code></h2></summary>\n\n<details>\n<summary>In</summary>\n\n</details>\n\n</details>\n",
-        ),
-        ("- A\n\n  +++\n  More\n  B\n  +++\n", "- A\n\n  <details>\n  <summary>More</summary>\n\n  B\n\n  </details>\n"),
-        ("We keep ==seven== days, (==**not** `a == b`==) 或==七天==。", "We keep seven days, (**not** `a == b`) 或七天。"),
-    ] {
-        assert_eq!(converted("One.md", written), (standard.into(), vec![]));
-    }
-}
-
-#[test]
-fn a_backslash_and_n_are_a_line_break_only_in_a_file_of_outlines() {
-    let (text, warnings) = converted("One.md", "# One\n\nA\\nB, not \\\\n, `\\nc` or \\n.\n\n| a \\n b |\n|-|\n");
-    assert_eq!(text, "# One\n\nA<br>B, not \\\\n, `\\nc` or \\n.\n\n| a <br> b |\n|-|\n");
-    assert_eq!(warnings, ["“\\n” was read as Outline's line break."]);
-    for text in [
-        "# Other\n\nA\\nB\n",
-        "# One\n\nUse CORP\\name.\n",
-        "# One\n\nSee C:\\new.\n",
-        "# One\n\nSend a\\r\\nb.\n",
-        "# One\n\nSplit at \\n or \"\\n\".\n",
-    ] {
-        assert!(convert("One.md", text, &Paths::new(&[])).is_none(), "{text}");
-    }
-}
-
-#[test]
-fn equals_and_plus_signs_that_are_no_markup_stay() {
-    for text in [
-        "If a == b or c==d, pin x==1.2 and y==2, so a ==> b <== c. Write \"==\" or \"==\".",
-        "Ledger\n======\n\n[a](https://example.org/?t===a==) <a title=\" ==b== \"> $a ==b== c$\n",
-        "It is ==1.\n\nSo is YQ==\n",
-        "- requests ==2.31\n- key: YQ==\n",
-        "状态==成功 且 类型==退款, статус==готов и тип==возврат",
-        "+++\ntitle = 'a'\n+++\n\nA\n\n+++\n\nB\n\n+++\n",
-        "```\n+++\na\n+++\n```\n\n+++ b/file\nc\n+++\nd\n",
-    ] {
-        assert!(convert("One.md", text, &Paths::new(&[])).is_none(), "{text}");
-    }
-}
-
-#[test]
 fn the_remarks_that_obsidian_hides_are_left_out() {
     for (written, shown) in [
         ("We ship. %%Or not.%%\n", "We ship.\n"),
@@ -109,13 +62,12 @@ fn the_remarks_that_obsidian_hides_are_left_out() {
         ("One.\n\n%% Never closed.\n\nAsk Bo.\n", "One.\n\n"),
         ("- One\n\n    %%Ask Bo.%%\n- Two\n", "- One\n\n- Two\n"),
         ("| a | b %%c%% |\n|-|-|\n", "| a | b |\n|-|-|\n"),
-        ("One.\n\n---\nTwo. %%Ask Bo.%%\n\n---\n", "One.\n\n---\nTwo.\n\n---\n"),
         ("It is US$5 %%really US$3%% now.", "It is US$5 now."),
         ("%%A ` sign.%% `a` %%Ask Bo.%% `%%b%%`", "`a` `%%b%%`"),
         ("Up 50%% today.\n\nWe ship. %%Or not.%%", "Up 50%% today.\n\nWe ship."),
         ("```\n%% a\n```\n%%Ask Bo.%%\n```\n%% b\n```\n", "```\n%% a\n```\n```\n%% b\n```\n"),
     ] {
-        for written in ["\n", "\r\n", "\r"].map(|end| written.replace('\n', end)) {
+        for written in [written.to_owned(), written.replace('\n', "\r\n")] {
             let found = convert("One.md", &written, &Paths::new(&[])).unwrap();
             assert_eq!((&*found.text, found.warnings.len()), (shown, 1), "{written}");
         }
@@ -156,7 +108,6 @@ fn every_word_tick_link_and_picture_stays() {
         "\\",
         "w8: w9\nw10: w11",
         "[[Depot plan|w12]] ![w13](w14.png) [[w15]]",
-        "+++\nw18\n\n==w19== w20\\n(w21)\n+++",
         "- w16\n\n  :::tip\n  w17\n  :::",
     ];
     for (first, second) in pieces.iter().flat_map(|first| pieces.iter().map(move |second| (first, second))) {

@@ -67,43 +67,6 @@ fn a_successor_is_found_wherever_its_line_is_wrapped() {
 }
 
 #[test]
-fn a_field_is_read_whole_wherever_it_is_wrapped() {
-    let title = "Resize a volume (while it is mounted: online)";
-    let authors = "Omar Berg <omar@example.org>, with much input from Mia Novak and Bo van Ek. All errors are my own.";
-    assert_eq!(read("- Feature Name: Locks in\nthe\nLedger\n- Status: Draft\n").title, "Locks in the Ledger");
-    let long = "Locks for the rows of every table in the ledger and its journal";
-    for below in ["[^a]: A note on the name", "We need them."] {
-        assert_eq!(read(&format!("- Feature Name: {long}\n{below}\n")).title, long);
-    }
-    for (start, wrap) in [("- ", "\n  "), ("", "\n    "), ("> ", "\n>   ")] {
-        let wrapped =
-            |words: &'static str| words.match_indices(' ').map(move |(at, _)| format!("{}{wrap}{}", &words[..at], &words[at + 1..]));
-        for (own, list) in wrapped(title).cycle().zip(wrapped(authors)) {
-            let text = format!("{start}Feature Name: {own}\n{start}Authors: {list}\n{start}Status: Accepted\n\n# Summary\n");
-            let found = read(&text);
-            let names: Vec<&str> = found.authors.iter().map(|author| &*author.name).collect();
-            assert_eq!((&*found.title, names, found.state), (title, vec!["Omar Berg", "Mia Novak", "Bo van Ek"], Accepted), "{text}");
-        }
-    }
-}
-
-#[test]
-fn a_field_ends_where_something_else_starts() {
-    for (text, names) in [
-        ("Authors: Ada King\n         Bo Ek\n", "Ada King|Bo Ek"),
-        ("Authors: Ada King,\nBo Ek\n", "Ada King|Bo Ek"),
-        ("Authors: Ada King,\nReviewers: Bo Ek\n", "Ada King"),
-        ("Authors: Ada King\nWe need a ledger.\n", "Ada King"),
-        ("Authors: Ada King\n> We need a ledger.\n", "Ada King"),
-        ("- Authors:\n  - Ada King (Acme\n    Inc)\n  - Bo Ek\n", "Ada King (Acme Inc)|Bo Ek"),
-        ("---\nauthors: Ada King, Bo\n  Ek\ntags: x\n---\n", "Ada King|Bo Ek"),
-        ("---\nauthors: >-\n  Ada King, Bo\n  Ek\n---\n", "Ada King|Bo Ek"),
-    ] {
-        assert_eq!(read(text).authors.iter().map(|author| &*author.name).collect::<Vec<_>>().join("|"), names, "{text}");
-    }
-}
-
-#[test]
 fn a_list_of_owners_ends_where_its_nesting_ends() {
     let head = "# Depots\n\n- **Owners:**\n  - Ada King\n  - Bo Ek\n- Reviewed in May\n- **Implementation Status:** ";
     let [built, open] =

@@ -50,8 +50,8 @@ fn a_title_is_its_whole_heading_less_at_most_the_files_own_name_or_number() {
 }
 
 #[test]
-fn a_second_import_names_only_a_title_that_was_cut_and_changes_nothing() {
-    let (path, text) = ("keys.md", "---\ntitle: 256-bit keys\n---\n# Why we said no\n");
+fn a_second_import_names_a_title_that_was_cut_and_changes_nothing() {
+    let (path, text) = ("keys.md", "# 256-bit keys\n");
     let warning = "Its title was cut to “bit keys”. The file says “256-bit keys”.";
     for (title, warnings) in [("bit keys", vec![warning]), ("256-bit keys", vec![]), ("Longer keys", vec![])] {
         let source =

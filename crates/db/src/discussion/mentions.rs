@@ -22,7 +22,7 @@ pub async fn find_mentioned(db: impl PgExecutor<'_>, team: TeamId, text: &str) -
         select (array_agg(called.id))[1] as "id!", min(called.name) as "name!", bool_or(called.is_group) as "is_group!", teams.slug
         from called
         join teams on teams.id = $1
-        where position('@' || lower(replace(called.name, '＠', '@')) in lower($2)) > 0
+        where position('@' || lower(called.name) in lower($2)) > 0
         group by lower(called.name), teams.slug
         having count(*) = 1
         "#,

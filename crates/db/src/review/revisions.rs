@@ -16,8 +16,8 @@ use crate::batch::column;
 use crate::decode::person;
 
 /// The rules by which sections are found and hashed, which the first stored section names. Rules 2 added HTML headings and enclosures,
-/// rules 3 more open tags and the readings of headings, and rules 4 the cells beyond a table's header.
-pub const SECTION_RULES: i32 = 4;
+/// and rules 3 more open tags and the readings of headings.
+pub const SECTION_RULES: i32 = 3;
 
 /// A revision or a version with the sections that were stored for it.
 pub struct Stored<T> {

@@ -5,9 +5,8 @@ use sqlx::postgres::types::PgInterval;
 use sqlx::{PgConnection, PgExecutor};
 use time::OffsetDateTime;
 
-use crate::deletions::DeletionEntry;
+use crate::history;
 use crate::history::NewHistoryRow;
-use crate::{deletions, history};
 
 /// A document's text at one point in its log.
 #[derive(Clone, Debug)]
@@ -48,7 +47,7 @@ pub enum Replacement {
     /// An older text. Has the history entry, still without its seq.
     Restore(NewHistoryRow),
     /// A large deletion, which began this many rows before the row that saves the text.
-    Deletion { earlier_rows: i64, entry: DeletionEntry },
+    Deletion { earlier_rows: i64 },
 }
 
 /// Stores a replaced text for good, with its history entry if it has one. `seq` is the row before the row that brought it.
@@ -68,10 +67,8 @@ pub(crate) async fn insert_replaced(
             insert_permanent(&mut *db, &checkpoint, CheckpointReason::Replaced).await?;
             history::insert(db, entry).await
         }
-        Replacement::Deletion { earlier_rows, entry } => {
-            let seq = seq - earlier_rows;
-            insert_permanent(&mut *db, &Checkpoint { seq, ..checkpoint }, CheckpointReason::BeforeDeletion).await?;
-            deletions::insert(db, document, seq, &entry, ended).await
+        Replacement::Deletion { earlier_rows } => {
+            insert_permanent(db, &Checkpoint { seq: seq - earlier_rows, ..checkpoint }, CheckpointReason::BeforeDeletion).await
         }
     }
 }

@@ -17,8 +17,7 @@ pub struct TimelineRow {
     /// For a writing session, its start.
     pub began: Option<OffsetDateTime>,
     pub people: Vec<AccountId>,
-    /// The history verb, `large_deletion`, or `None` for a writing session. `before_deletion` is the text from before a large deletion
-    /// that has no entry of its own, as earlier releases stored it.
+    /// The history verb, `before_deletion` for the text from before a large deletion, or `None` for a writing session.
     pub verb: Option<String>,
     /// The values for the event's sentence.
     pub detail: Option<Value>,

@@ -3,28 +3,15 @@
 with found as (
     (
         select checkpoints.ended_at as at, '1 text ' || lpad(checkpoints.seq::text, 19, '0') as key, checkpoints.seq, checkpoints.began_at as began,
-            checkpoints.authors as people,
-            case when checkpoints.before_deletion and checkpoints.deleted_at is null then 'before_deletion' end as verb,
-            null::jsonb as detail, null::text as via
+            checkpoints.authors as people, case when checkpoints.before_deletion then 'before_deletion' end as verb, null::jsonb as detail,
+            null::text as via
         from checkpoints
         where checkpoints.document = $1
             -- what a design began with is the text of the line that says so
             and (not checkpoints.first or (select number from proposals where id = $1) > 1)
-            -- if nobody wrote before a deletion, the deletion's own line leads to this text
-            and (checkpoints.deleted_at is null or checkpoints.authors <> '{}')
             and checkpoints.ended_at <= coalesce($2::timestamptz, 'infinity')
             and ($2 is null or (checkpoints.ended_at, '1 text ' || lpad(checkpoints.seq::text, 19, '0') collate "C") < ($2, $3::text))
         order by checkpoints.ended_at desc, checkpoints.seq desc
-        limit $4
-    )
-    union all
-    (
-        select deleted_at, '1 text ' || lpad(seq::text, 19, '0') || ' deleted', seq, null::timestamptz, array_remove(array[deleted_by], null),
-            'large_deletion', deleted, null::text
-        from checkpoints
-        where document = $1 and deleted_at <= coalesce($2, 'infinity') and not $5
-            and ($2 is null or (deleted_at, '1 text ' || lpad(seq::text, 19, '0') || ' deleted' collate "C") < ($2, $3::text))
-        order by deleted_at desc, seq desc
         limit $4
     )
     union all

@@ -12,7 +12,6 @@ use regex::Regex;
 
 use crate::lifecycle::ForeignDesign;
 use crate::request::Party;
-use crate::script::is_latin;
 
 /// The maximum number of digits in a design's number. The database's integers end at 2,147,483,647.
 const MAX_DIGITS: usize = 9;
@@ -42,7 +41,7 @@ pub fn design_references(text: &str) -> impl Iterator<Item = (Range<usize>, i32)
         loop {
             let start = from + text[from..].find("D-")?;
             from = start + "D-".len();
-            if continues_before(&text[..start]) {
+            if text[..start].chars().next_back().is_some_and(continues_before) {
                 continue;
             }
             let digits = text[from..].bytes().take_while(u8::is_ascii_digit).count();
@@ -67,7 +66,7 @@ pub fn named_references(text: &str) -> impl Iterator<Item = (Range<usize>, Strin
         }
         let before = bytes[..dash].iter().rev().take(MAX_NAME_BYTES);
         let start = dash - before.take_while(|byte| byte.is_ascii_alphabetic() || **byte == b'-').count();
-        let is_word = bytes[start].is_ascii_uppercase() && !continues_before(&text[..start]);
+        let is_word = bytes[start].is_ascii_uppercase() && !text[..start].chars().next_back().is_some_and(continues_before);
         Some((start..end, name_key(&text[start..end]).filter(|_| is_word)?))
     })
 }
@@ -82,25 +81,18 @@ pub fn name_key(name: &str) -> Option<String> {
     (is_prefix && prefix != "d").then(|| format!("{prefix}-{number}"))
 }
 
-/// Returns whether the text before `D-` makes it part of a longer token.
-fn continues_before(before: &str) -> bool {
-    let mut before = before.chars().rev();
-    match (before.next(), before.next()) {
-        // Hebrew joins a preposition to a Latin word with a hyphen.
-        (Some('-'), Some(letter)) if letter.is_alphabetic() => is_latin(letter),
-        (Some(c), _) => is_latin(c) || matches!(c, '-' | '/' | '\\' | '.' | '@' | '#'),
-        (None, _) => false,
-    }
+/// Returns whether a character before `D-` makes it part of a longer token.
+fn continues_before(c: char) -> bool {
+    c.is_alphanumeric() || matches!(c, '-' | '/' | '\\' | '.' | '@' | '#')
 }
 
 /// Returns whether the text after a number makes it part of a longer token.
 fn continues_after(behind: &str) -> bool {
     let mut behind = behind.chars();
     match (behind.next(), behind.next()) {
-        (Some('/' | '@'), Some(next)) => next.is_alphanumeric(),
-        (Some('-'), Some(next)) => is_latin(next),
+        (Some('-' | '/' | '@'), Some(next)) => next.is_alphanumeric(),
         (Some('.'), Some(next)) => next.is_ascii_digit(),
-        (Some(c), _) => is_latin(c),
+        (Some(c), _) => c.is_alphanumeric(),
         (None, _) => false,
     }
 }

@@ -238,8 +238,6 @@ pub struct ProposalPage {
     pub byline: crate::next_step::Byline,
     /// Who has asked the caller to take a look, until the caller has written or commented.
     pub look_from: Option<Person>,
-    #[cfg_attr(feature = "typescript", ts(skip))]
-    pub restore: Option<crate::timeline::RecentRestore>,
 }
 
 impl ProposalPage {

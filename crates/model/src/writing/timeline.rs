@@ -1,12 +1,9 @@
 //! A proposal's timeline: the events in its text, the text at each point, and who wrote each part.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::account::Person;
-use crate::invisible::spell_out;
 use crate::revision::ComparisonSide;
 
 /// The kind of a timeline entry.
@@ -17,8 +14,6 @@ pub enum TimelineKind {
     Now,
     /// An editing session.
     Wrote,
-    /// Much text was deleted.
-    Deleted,
     /// A revision was sent for review.
     Sent,
     /// An older text was restored.
@@ -55,39 +50,6 @@ pub struct TimelineEntry {
     pub before: Option<ComparisonSide>,
 }
 
-/// What a large deletion removed. It is stored as JSON, and shown as: 54 words from “Refunds”: “Refunds are entries too…”.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DeletedText {
-    pub words: usize,
-    pub characters: usize,
-    /// The heading above the longest passage. Empty if there is none.
-    pub section: String,
-    /// How many more sections lost text.
-    pub other_sections: usize,
-    /// The first words of the longest passage.
-    pub opening: String,
-}
-
-impl fmt::Display for DeletedText {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.words, self.characters) {
-            (0, 1) => write!(f, "1 character")?,
-            (0, characters) => write!(f, "{characters} characters")?,
-            (1, _) => write!(f, "1 word")?,
-            (words, _) => write!(f, "{words} words")?,
-        }
-        let section = spell_out(&self.section);
-        match (section.is_empty(), self.other_sections) {
-            (true, 0) => {}
-            (true, others) => write!(f, " from {} sections", others + 1)?,
-            (false, 0) => write!(f, " from “{section}”")?,
-            (false, 1) => write!(f, " from “{section}” and one other section")?,
-            (false, others) => write!(f, " from “{section}” and {others} other sections")?,
-        }
-        if self.opening.is_empty() { Ok(()) } else { write!(f, ": “{}”", spell_out(&self.opening)) }
-    }
-}
-
 /// A description of the text at one point on the timeline.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TimelinePoint {
@@ -104,32 +66,17 @@ pub struct TimelinePoint {
 }
 
 /// The result of restoring an older text.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct RestoreResult {
-    /// The previous text, for undo. `None` if nothing changed.
-    pub before: Option<ComparisonSide>,
-    /// If it is not empty, nothing was restored: these colleagues would lose their changes, and the caller has not named them all.
-    pub editors_to_confirm: Vec<Person>,
-}
-
-/// The latest restore of an earlier text, for somebody who did not make it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct RecentRestore {
-    /// "Ada restored the text to revision 2."
-    pub sentence: String,
-    /// The text that it replaced.
-    pub before: ComparisonSide,
-    /// Whether it removed changes of the caller's.
-    pub affects_caller: bool,
+pub struct RestoreResult {
+    /// The previous text, for undo. `None` if the text was already the same and nothing changed.
+    pub before: Option<ComparisonSide>,
 }
 
-/// Characters that one Yjs client inserted in a row.
+/// A span of text written by one Yjs client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ClientSpan {
     pub client: u64,
-    /// The clock of the first character.
-    pub clock: u32,
     /// The length in UTF-16 units.
     pub units: u32,
 }
@@ -147,8 +94,6 @@ pub enum TextOrigin {
     PutBack,
     /// It comes from this person's accepted suggestion.
     Suggested(Person),
-    /// It was moved here or brought back with Undo, and its writer is not known.
-    Moved,
     /// It comes from the accepted text.
     Accepted,
     /// It has not reached the server yet, or its author's account is deleted.

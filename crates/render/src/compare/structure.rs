@@ -61,10 +61,9 @@ fn name(kind: &BlockKind) -> Name {
     Name(noun, String::new())
 }
 
-fn element_name(Element { name, align, span: (columns, rows), start, group, is_rtl }: Element) -> Name {
+fn element_name(Element { name, align, span: (columns, rows), start, group }: Element) -> Name {
     let details = [
         (align != Align::None).then(|| format!(", aligned {}", align.class())),
-        is_rtl.map(|is_rtl| if is_rtl { ", right to left" } else { ", left to right" }.to_owned()),
         (columns > 1).then(|| format!(", over {columns} columns")),
         (rows > 1).then(|| format!(", over {rows} rows")),
         (start != 1).then(|| format!(", from {start}")),

@@ -1,7 +1,6 @@
 //! The words of a search, and the snippets that show where they were found.
 
 pub mod fold;
-pub mod prefixes;
 pub mod snippet;
 mod terms;
 pub mod words;

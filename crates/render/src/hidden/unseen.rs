@@ -47,7 +47,7 @@ pub struct Parsed<'a> {
 /// Parses a text, and shows each of the parser's events to `observe`.
 pub fn parse<'a>(source: &'a str, targets: &'a Targets, mut observe: impl FnMut(&Events<'a>, &Event<'a>, &Range<usize>)) -> Parsed<'a> {
     let front_matter = front_matter::scan(source);
-    let mut scan = Scan { source, targets, pieces: Vec::new(), used: HashSet::new(), covered: front_matter.end, pictures: 0 };
+    let mut scan = Scan { source, targets, pieces: Vec::new(), used: HashSet::new(), covered: front_matter.end, last_cell: 0, pictures: 0 };
     if let Some(first) = front_matter.entries.first() {
         scan.add_source("---\n".len()..first.key.start);
     }
@@ -93,6 +93,8 @@ struct Scan<'a> {
     used: HashSet<usize>,
     /// The end of the source that the parser has accounted for.
     covered: usize,
+    /// The end of the last table cell.
+    last_cell: usize,
     /// How many pictures are open. A link in a picture's description is only text.
     pictures: usize,
 }
@@ -103,6 +105,9 @@ impl<'a> Scan<'a> {
         match event {
             Event::Start(Tag::Heading { id: Some(id), .. }) => self.add(format!("{{#{id}}}"), span),
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => self.add_info(info, span),
+            Event::End(TagEnd::TableCell) => self.last_cell = span.end,
+            // The parser drops the cells beyond the header's.
+            Event::End(TagEnd::TableRow) if self.last_cell < span.end => self.add_source(self.last_cell..span.end),
             Event::Start(Tag::Link { dest_url, title, id, .. }) => {
                 let has_text = !self.source[span.clone()].trim_start_matches('[').trim_start().starts_with(']');
                 self.add_target(has_text && allowed::href(dest_url).is_some(), [dest_url, title], events.definition(id), span);
@@ -174,8 +179,9 @@ impl<'a> Scan<'a> {
     }
 
     fn add_source(&mut self, span: Range<usize>) {
-        let rest = self.source[span.clone()].trim_start();
-        let (start, text) = (span.end - rest.len(), rest.trim_end());
+        let is_filler = |sign: char| sign.is_whitespace() || sign == '|';
+        let rest = self.source[span.clone()].trim_start_matches(is_filler);
+        let (start, text) = (span.end - rest.len(), rest.trim_end_matches(is_filler));
         if !text.is_empty() {
             self.pieces.push(Piece { span: start..start + text.len(), label: ONLY_IN_SOURCE, text: text.into() });
         }

@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use self::direction::Direction;
 use crate::drawings::diagrams::drawing::{Drawing, MAX_SCANNED_BYTES};
 use crate::drawings::diagrams::part::parts_attribute;
 use crate::html::escape;
@@ -67,8 +66,8 @@ pub struct Writer<'o, 'a> {
     pub scan_budget: usize,
     /// Whether the next tag also carries the offsets of its only run.
     is_run: bool,
-    /// One for each open block.
-    directions: Vec<Direction>,
+    /// For each open block, whether it runs from right to left.
+    rtl: Vec<bool>,
 }
 
 impl<'o, 'a> Writer<'o, 'a> {
@@ -82,7 +81,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             cell_span: None,
             scan_budget: MAX_SCANNED_BYTES,
             is_run: false,
-            directions: Vec::new(),
+            rtl: Vec::new(),
         }
     }
 
@@ -121,8 +120,14 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes a block's opening tags.
     pub fn open(&mut self, block: &Block<'_>) {
-        let around = self.directions.last().copied().unwrap_or_default();
-        self.directions.push(around.of_child(block));
+        let around = self.rtl.last() == Some(&true);
+        // Rows have no direction of their own, so that the columns keep one order.
+        let own = if matches!(block.kind, BlockKind::Root | BlockKind::Row(_)) || block.kind.tag_name() == "tr" {
+            None
+        } else {
+            direction::is_rtl(block)
+        };
+        self.rtl.push(own.unwrap_or(around));
         match &block.kind {
             BlockKind::Root | BlockKind::Plain => {}
             BlockKind::Paragraph => self.tag("p", "", block),
@@ -159,7 +164,7 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes a block's closing tags.
     pub fn close(&mut self, block: &Block<'_>) {
-        self.directions.pop();
+        self.rtl.pop();
         let tags = match &block.kind {
             BlockKind::Root | BlockKind::Plain | BlockKind::Rule => "",
             BlockKind::Paragraph => "</p>",
@@ -231,10 +236,9 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Returns the `dir` attribute of the innermost open block, if its direction differs from its parent's.
     fn dir(&self) -> &'static str {
-        let mut open = self.directions.iter().rev().map(|direction| direction.is_rtl);
-        match (open.next().unwrap_or(false), open.next().unwrap_or(false)) {
-            (true, false) => " dir=\"rtl\"",
-            (false, true) => " dir=\"ltr\"",
+        match self.rtl[..] {
+            [true] | [.., false, true] => " dir=\"rtl\"",
+            [.., true, false] => " dir=\"ltr\"",
             _ => "",
         }
     }

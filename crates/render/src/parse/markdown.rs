@@ -1,4 +1,4 @@
-//! The Markdown parser's setup: one set of options, byte ranges relative to the whole text, front matter skipped, no table cell dropped.
+//! The Markdown parser's setup: one set of options, byte ranges relative to the whole text, front matter skipped.
 
 use std::ops::Range;
 
@@ -6,17 +6,13 @@ use model::section::is_legible;
 use pulldown_cmark::{DefaultBrokenLinkCallback, Event, OffsetIter, Options, Parser, Tag, TagEnd};
 
 use crate::parse::front_matter::FrontMatter;
-use crate::parse::{front_matter, heading_id, wide_rows};
+use crate::parse::{front_matter, heading_id};
 
 /// The parser's events with their byte ranges.
 pub struct Events<'a> {
     pub front_matter: FrontMatter,
     text: &'a str,
     inner: OffsetIter<'a, DefaultBrokenLinkCallback>,
-    /// How many events `inner` has given, or `None` once the text has been parsed again for its wide rows.
-    count: Option<usize>,
-    /// The remaining events, from the first table that has a row wider than its header.
-    widened: Option<std::vec::IntoIter<(Event<'static>, Range<usize>)>>,
     /// Where the current heading's text ends, if an explicit anchor follows it.
     words_end: Option<usize>,
 }
@@ -25,7 +21,7 @@ impl<'a> Events<'a> {
     pub fn new(text: &'a str) -> Self {
         let front_matter = front_matter::scan(text);
         let inner = Parser::new_ext(&text[front_matter.end..], options()).into_offset_iter();
-        Self { front_matter, text, inner, count: Some(0), widened: None, words_end: None }
+        Self { front_matter, text, inner, words_end: None }
     }
 
     /// Returns the range of the definition `[label]: …`.
@@ -40,28 +36,6 @@ impl<'a> Events<'a> {
             (label, [&*link.dest, link.title.as_deref().unwrap_or_default()], shift(link.span.clone(), self.front_matter.end))
         })
     }
-
-    /// Returns the parser's next event, with its range in the text after the front matter.
-    fn next_parsed(&mut self) -> Option<(Event<'a>, Range<usize>)> {
-        if let Some(widened) = &mut self.widened {
-            return widened.next();
-        }
-        let (event, range) = self.inner.next()?;
-        let body = &self.text[self.front_matter.end..];
-        if let Some(count) = self.count
-            && matches!(&event, Event::Start(Tag::Table(columns)) if wide_rows::has_wide_row(&body[range.clone()], columns.len()))
-        {
-            self.count = None;
-            let mut widened = wide_rows::parse(body, options()).into_iter();
-            // The events before the table are the same in both parses.
-            if let Some(table @ (Event::Start(Tag::Table(_)), _)) = widened.nth(count) {
-                self.widened = Some(widened);
-                return Some(table);
-            }
-        }
-        self.count = self.count.map(|count| count + 1);
-        Some((event, range))
-    }
 }
 
 impl<'a> Iterator for Events<'a> {
@@ -69,7 +43,7 @@ impl<'a> Iterator for Events<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         let (offset, end) = (self.front_matter.end, self.words_end);
-        let mut events = std::iter::from_fn(|| self.next_parsed()).map(|(event, range)| (event, shift(range, offset)));
+        let mut events = self.inner.by_ref().map(|(event, range)| (event, shift(range, offset)));
         let (event, range) = events.find(|(_, range)| end.is_none_or(|end| range.start < end))?;
         match (event, end) {
             (Event::Start(Tag::Heading { level, classes, attrs, .. }), _) => {

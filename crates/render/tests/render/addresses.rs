@@ -59,6 +59,7 @@ fn source_that_renders_to_nothing_is_shown_beside_other_changes() {
         "> Quoted.\n>\n> [unused]: /wait/WORD",
         "- Item\n\n  [unused]: /wait/WORD\n- Next",
         "[twice]\n\n[twice]: /a\n[twice]: /wait/WORD",
+        "| a |\n|---|\n| b | wait WORD seconds |",
         "```sh wait=WORD\nrun\n```",
         "# Retries {#wait-WORD}",
         "Open [the chat](slack://wait/WORD).",

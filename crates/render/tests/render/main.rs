@@ -9,7 +9,6 @@ mod addresses;
 mod compare;
 mod corpus;
 mod diagrams;
-mod directions;
 mod enclosures;
 mod excerpts;
 mod first_sentence;
@@ -37,7 +36,6 @@ mod sentences;
 mod structure;
 mod terms;
 mod text_map;
-mod wide_rows;
 
 /// Everything that the renderer treats specially.
 const PIECES: &[&str] = &[

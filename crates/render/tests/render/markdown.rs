@@ -3,7 +3,7 @@
 use render::{comment, document, proposed_title};
 
 /// Renders Markdown without offsets, so that expectations stay readable.
-pub fn html(markdown: &str) -> String {
+fn html(markdown: &str) -> String {
     let mut out = String::new();
     let html = document(markdown).html;
     let mut rest = html.as_str();
@@ -197,4 +197,11 @@ fn a_google_docs_export_keeps_its_anchors_and_pictures() {
     for other in ["data:image/svg+xml;base64,PHN2Zy8+", "data:image/png;base64,AAAA"] {
         assert!(!html(&format!("![]({other})")).contains("base64"), "{other}");
     }
+}
+
+#[test]
+fn a_blocks_direction_follows_its_first_letter() {
+    assert_eq!(html("1 שלום world\n\nHello עולם"), "<p dir=\"rtl\">1 שלום world</p><p>Hello עולם</p>");
+    assert_eq!(html("- مرحبا\n- Hello"), "<ul dir=\"rtl\"><li>مرحبا</li><li dir=\"ltr\">Hello</li></ul>");
+    assert!(comment("مرحبا").starts_with("<p dir=\"rtl\">"));
 }

@@ -28,23 +28,3 @@ fn unknown_names_and_names_in_code_or_links_stay_unchanged() {
         assert_eq!(link_mentions(text, &["Ada"]), text);
     }
 }
-
-#[test]
-fn a_mention_needs_no_space_in_other_scripts() {
-    let names = ["Ada", "王伟", "민수", "דנה"];
-    let cases = [
-        ("请@Ada看一下", "请Ada看一下"),
-        ("＠Adaさん", "Adaさん"),
-        ("看PR@王伟2点前回复", "看PR王伟2点前回复"),
-        ("@민수님", "민수님"),
-        ("ถาม@Adaก่อน", "ถามAdaก่อน"),
-        ("ל@דנה.", "לדנה."),
-    ];
-    for (text, words) in cases {
-        let linked = link_mentions(text, &names);
-        assert_eq!(linked.replace("[@", "").replace(&format!("]({PERSON_URL})"), ""), words);
-    }
-    for text in ["请发给bo@ada.example", "用户@ada.example", "иван@ada.example", "josé@Ada", "@Ada2", "@דנהלה"] {
-        assert_eq!(link_mentions(text, &names), text);
-    }
-}

@@ -86,11 +86,6 @@ impl Order {
         Some((self.rank_of(id).ok()?, id.1))
     }
 
-    /// Returns the character in front of which another was inserted.
-    pub fn right_neighbour(&self, id: Id) -> Option<Id> {
-        self.find(id).ok().map(|run| self.runs[run].right)
-    }
-
     /// Checks the rule, and puts a run in its place.
     fn insert(&mut self, new: Run) -> Result<(), Forged> {
         let right = self.split(self.find(new.right)?, new.right.1);

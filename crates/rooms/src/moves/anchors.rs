@@ -45,10 +45,6 @@ impl CheckedMove {
         Some(Self { runs, line_ends })
     }
 
-    pub fn runs(&self) -> &[Run] {
-        &self.runs
-    }
-
     /// Returns where a passage is after the move, if its anchor must change.
     ///
     /// Only a passage's first and last letters are sure to be its own, because other text may have come between them. So a passage goes

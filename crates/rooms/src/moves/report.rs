@@ -21,10 +21,7 @@ impl Run {
 /// What a room needs of a report. The rest is for the pages.
 #[derive(Debug)]
 pub struct Report {
-    /// Never empty.
     pub runs: Vec<Run>,
-    /// Its bytes plus the characters that it names, which is what it costs a page.
-    pub weight: i32,
 }
 
 impl Report {
@@ -54,8 +51,7 @@ impl Report {
         for _ in 0..reader.number()? {
             read_id(&mut reader)?;
         }
-        let weight = i32::try_from(bytes.len() + total).unwrap_or(i32::MAX);
-        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs, weight }) } else { Err(Malformed) }
+        if reader.is_at_end() && !runs.is_empty() { Ok(Self { runs }) } else { Err(Malformed) }
     }
 
     pub fn sources(&self) -> Vec<Deletes> {

@@ -95,7 +95,7 @@ impl Room {
         if let Some(row) = &entry.row {
             self.seq += 1;
             self.tail += 1;
-            if row.replaced_text.as_ref().is_some_and(|replaced| !matches!(replaced.by, Replacement::Deletion { earlier_rows: 1.., .. })) {
+            if row.replaced_text.as_ref().is_some_and(|replaced| !matches!(replaced.by, Replacement::Deletion { earlier_rows: 1.. })) {
                 // This row's checkpoint covers the session so far, unless it holds the text from before earlier rows.
                 self.session = WritingSession::default();
             }
@@ -110,7 +110,6 @@ impl Room {
                 self.applied_causes.insert(cause.clone(), self.seq);
             }
         }
-        self.moves.committed.extend(entry.report.take().map(|report| *report));
         entry.answer(&Ok(self.seq));
         for deferred in self.queue.mark_committed() {
             self.deliver(deferred, self.seq);
@@ -247,7 +246,6 @@ impl Room {
         self.needs_reload = false;
         self.final_text = None;
         self.remote.reset_to(self.seq);
-        self.moves.is_stale = true;
         let whole = self.document.encoded().map_err(|_| RoomError::Damaged)?;
         self.deletions = Deletions::new(whole.clone());
         // Peers that sent sync step 1 need a response, or they never consider themselves synced.

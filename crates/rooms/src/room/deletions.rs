@@ -1,30 +1,30 @@
 //! Large deletions. The text from before one is saved as a checkpoint in the transaction of the edit that makes it large.
 //!
 //! A deletion can come in many small steps, such as a held Backspace, so each account's steps add up to a run.
-//! An edit that only moves text saves nothing. For a cut whose paste comes later, see `deletion_entries.rs`.
 
 use std::collections::HashMap;
 use std::time::Duration;
 
 use bytes::Bytes;
 use db::checkpoints::{ReplacedText, Replacement};
-use db::deletions::DeletionEntry;
 use model::ids::AccountId;
-use platform::clock::fresh_id;
 use time::OffsetDateTime;
 use tokio::time::Instant;
-use uuid::Uuid;
 
 use super::Room;
-use super::deletion_entries::OpenEntry;
 use crate::committer::PendingRow;
 use crate::document::{Damaged, Deletion};
 use crate::registry::lock;
-use crate::removal::{Outcome, Removal, is_large};
 use crate::scan::scan;
 use crate::token_bucket::TokenBucket;
 use crate::trail::Trail;
 
+/// About a sentence, in UTF-16 units. Less is a correction.
+const LARGE: u32 = 80;
+/// Half of a short text is large too, from this many units on.
+const SMALLEST_HALF: u32 = 10;
+/// So is a whole text, unless it is only a false start.
+const SMALLEST_WHOLE: u32 = 3;
 /// A pause of this length ends a run.
 const PAUSE: Duration = Duration::from_secs(30);
 /// The least that a checkpoint costs of its account's allowance, which also bounds the number of rows.
@@ -37,8 +37,6 @@ pub(super) struct Deletions {
     runs: HashMap<Option<AccountId>, Run>,
     /// Each client's clock in the last text that was saved. What is older and still there is in that text.
     saved_clocks: HashMap<u64, u32>,
-    /// Oldest first.
-    pub entries: Vec<OpenEntry>,
 }
 
 /// Deletions by one account of characters that were all there before the first of them.
@@ -51,11 +49,10 @@ struct Run {
     authors: Vec<AccountId>,
     /// The first clock of each client that has written since.
     newer: HashMap<u64, u32>,
-    removal: Removal,
-    /// How much of the deleted text other people wrote and no saved text has.
+    deleted: u32,
+    /// How much of `deleted` other people wrote and no saved text has.
     deleted_of_others: u32,
-    /// The id of its entry in the history, once its text is saved.
-    entry: Option<Uuid>,
+    is_saved: bool,
     last_step: Instant,
 }
 
@@ -68,16 +65,14 @@ impl Run {
     }
 }
 
+fn is_large(deleted: u32, length: u32) -> bool {
+    deleted >= LARGE || (deleted >= SMALLEST_HALF && deleted * 2 >= length) || (deleted >= SMALLEST_WHOLE && deleted >= length)
+}
+
 impl Deletions {
     /// Begins at a document's whole state.
     pub fn new(state: Bytes) -> Self {
-        Self { trail: Trail::new(state), runs: HashMap::new(), saved_clocks: HashMap::new(), entries: Vec::new() }
-    }
-
-    /// Stops relying on the text that was saved with an entry, because that text is about to be removed.
-    pub fn forget_saved_text(&mut self, entry: Uuid) {
-        self.runs.retain(|_, run| run.entry != Some(entry));
-        self.saved_clocks.clear();
+        Self { trail: Trail::new(state), runs: HashMap::new(), saved_clocks: HashMap::new() }
     }
 
     /// Returns a state and the updates since, which still have the text of what was deleted lately.
@@ -92,20 +87,9 @@ impl Room {
         let number = self.deletions.trail.push(&row.bytes);
         let deletion = self.document.take_deletion();
         // A restore brings its own checkpoint.
-        let is_restore = row.replaced_text.is_some();
-        let deletes = !is_restore && !deletion.ranges.is_empty();
-        if deletes {
+        if !deletion.ranges.is_empty() && row.replaced_text.is_none() {
             self.add_to_run(row.account, number, &deletion);
-        }
-        if !is_restore && (!self.deletions.runs.is_empty() || !self.deletions.entries.is_empty()) {
-            let inserted = scan(&row.bytes, |_| 0).map_err(|_| Damaged)?.inserted;
-            if let Some(run) = self.deletions.runs.get_mut(&row.account) {
-                run.removal.add_insertion(inserted);
-            }
-            self.follow_paste(row.account, inserted)?;
-        }
-        if deletes {
-            row.replaced_text = self.text_to_save(row, number)?.map(Box::new);
+            row.replaced_text = self.text_to_save(row.account, number)?.map(Box::new);
         }
         self.follow_insertions(&row.bytes)
     }
@@ -134,9 +118,9 @@ impl Room {
                 began,
                 authors: authors.into_iter().collect(),
                 newer: HashMap::new(),
-                removal: Removal::default(),
+                deleted: 0,
                 deleted_of_others: 0,
-                entry: None,
+                is_saved: false,
                 last_step: Instant::now(),
             }
         });
@@ -145,22 +129,15 @@ impl Room {
                 run.deleted_of_others += range.end.saturating_sub(range.start.max(saved_clocks.get(client).copied().unwrap_or(0)));
             }
         }
-        run.removal.add_deletion(deletion);
+        run.deleted += deletion.count();
         run.last_step = Instant::now();
-        let entry = run.entry;
         runs.insert(account, run);
-        if let Some(entry) = entry {
-            self.extend_entry(entry, deletion);
-        }
     }
 
-    /// Returns the text from before an account's run, once, when the run has become large and is no move.
-    fn text_to_save(&mut self, row: &PendingRow, number: usize) -> Result<Option<ReplacedText>, Damaged> {
-        let account = row.account;
-        let Deletions { trail, runs, saved_clocks, entries } = &mut self.deletions;
-        let Some(run) = runs.get_mut(&account).filter(|run| run.entry.is_none() && is_large(run.removal.deleted, run.length)) else {
-            return Ok(None);
-        };
+    /// Returns the text from before an account's run, once, when the run has become large.
+    fn text_to_save(&mut self, account: Option<AccountId>, number: usize) -> Result<Option<ReplacedText>, Damaged> {
+        let Deletions { trail, runs, saved_clocks } = &mut self.deletions;
+        let Some(run) = runs.get_mut(&account).filter(|run| !run.is_saved && is_large(run.deleted, run.length)) else { return Ok(None) };
         let is_allowed = account.is_none_or(|account| {
             let (limits, now) = (&self.shared.limits, Instant::now());
             let full = || TokenBucket::new(limits.deletion_bytes, limits.deletion_bytes_per_second, now);
@@ -168,28 +145,15 @@ impl Room {
         });
         // Using up the allowance must not be a way to wipe what other people wrote.
         if !is_allowed && !is_large(run.deleted_of_others, run.length) {
-            // An earlier checkpoint may now be the only one with these words, so a later paste must not remove it.
-            entries.retain(OpenEntry::is_moved);
             return Ok(None);
         }
-        let id = fresh_id();
-        run.entry = Some(id);
-        let before = trail.text_before(run.start)?;
-        let Outcome::Deleted(deleted) = run.removal.outcome(&before, &mut self.document)? else {
-            runs.remove(&account);
-            return Ok(None);
-        };
+        run.is_saved = true;
         saved_clocks.clone_from(self.document.clocks());
         saved_clocks.extend(&run.newer);
         // PostgreSQL stores no U+0000, which another process may not have removed yet.
-        let text = before.text.replace('\0', "");
-        // Whoever sends an edit back after a restore from a backup need not have made it.
-        let entry = DeletionEntry { id, by: account.filter(|_| row.returned.is_none()), deleted };
-        let by = Replacement::Deletion { earlier_rows: i64::try_from(number - run.start).map_err(|_| Damaged)?, entry };
-        let replaced = ReplacedText { began: run.began, authors: run.authors.clone(), text, by };
-        let removal = run.removal.clone();
-        self.open_entry(id, account, before, removal);
-        Ok(Some(replaced))
+        let text = trail.text_before(run.start)?.replace('\0', "");
+        let by = Replacement::Deletion { earlier_rows: i64::try_from(number - run.start).map_err(|_| Damaged)? };
+        Ok(Some(ReplacedText { began: run.began, authors: run.authors.clone(), text, by }))
     }
 
     /// Tells the runs what an update has added, and keeps the trail short.
@@ -204,7 +168,7 @@ impl Room {
             }
         }
         if trail.is_long() {
-            let needed: Vec<usize> = runs.values().filter(|run| run.entry.is_none()).map(|run| run.start).collect();
+            let needed: Vec<usize> = runs.values().filter(|run| !run.is_saved).map(|run| run.start).collect();
             trail.shorten(&mut self.document, &needed)?;
         }
         Ok(())

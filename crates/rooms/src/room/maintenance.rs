@@ -133,8 +133,6 @@ impl Room {
                 return;
             }
             if self.queue.is_empty() {
-                self.store_moves().await;
-                self.correct_entries().await;
                 return self.save_checkpoint(None);
             }
             match timeout_at(deadline, commit_outcome(&mut self.pending_commit)).await {

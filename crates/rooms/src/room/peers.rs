@@ -74,10 +74,6 @@ impl Room {
                 }
                 Ok(())
             }
-            Ok(Message::Move([])) => {
-                self.send_recent_moves(peer).await;
-                Ok(())
-            }
             Ok(Message::Move(report)) => self.handle_move(peer, report),
             Ok(Message::Unknown) => Ok(()),
             Err(_) => {

@@ -113,7 +113,7 @@ impl Room {
                 }
                 self.renew_audience();
             }
-            RemoteMessage::Move(report) => self.relay_remote_move(&report),
+            RemoteMessage::Move(report) => self.relay_move(Bytes::copy_from_slice(&report), None),
             RemoteMessage::Audience(states) => {
                 let _ = self.audience.presence.apply_remote(&states);
             }
@@ -177,7 +177,6 @@ impl Room {
         if self.apply_remote_rows(rows).is_err() {
             self.needs_reload = true;
         }
-        self.moves.is_stale = true;
         self.refresh_owners().await;
         self.remote.buffered = self.remote.buffered.split_off(&(self.seq + 1));
     }

@@ -42,9 +42,7 @@ pub(crate) async fn resolve_mentions(db: impl PgExecutor<'_>, team: TeamId, part
 
 /// Returns the team's people and groups whose name follows an `@` in a text.
 pub(crate) async fn find_mentionables(db: impl PgExecutor<'_>, team: TeamId, text: &str) -> sqlx::Result<Vec<Mentionable>> {
-    // A Japanese keyboard types the wide sign.
-    let text = text.replace('＠', "@");
-    if text.contains('@') { db::mentions::find_mentioned(db, team, &text).await } else { Ok(Vec::new()) }
+    if text.contains('@') { db::mentions::find_mentioned(db, team, text).await } else { Ok(Vec::new()) }
 }
 
 impl Change {

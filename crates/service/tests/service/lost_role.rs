@@ -14,7 +14,9 @@ use api::invitations::InvitePeople;
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
 use api::points::{NewPoint, PostPoints, WithdrawComment, WithdrawThread};
 use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, DeleteChecklist, RemoveQuestion, SaveChecklist};
-use api::proposals::{AddReviewers, CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, SendForReview};
+use api::proposals::{
+    AddReviewers, CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, RestoreRevision, SendForReview,
+};
 use api::readers::{AddReader, SetRestricted};
 use api::reviews::{
     CarryApproval, DeclineReview, DismissReview, ExcuseReviewer, NameAuthors, OverrideRequirement, RemoveOverride, SetSectionViewed,
@@ -117,7 +119,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     reopen_proposal: ReopenProposal { proposal: scene.proposal }, after scene.closed();
     merge_proposal: MergeProposal::new(scene.proposal, 1), after scene.approval();
     merge_revision_only: MergeRevisionOnly::new(scene.proposal, 1), after scene.approved_and_edited();
-    restore_text: RestoreText::new(scene.proposal, ComparisonSide::Revision(1)), after scene.edited();
+    restore_revision: RestoreRevision { proposal: scene.proposal, revision: 1 }, after scene.edited();
+    restore_text: RestoreText { proposal: scene.proposal, text: ComparisonSide::Revision(1) }, after scene.edited();
     resolve_conflict: ResolveConflict {
         proposal: scene.proposal, conflict: scene.id("conflicts").await, resolution: Resolution::Mine, mine: None
     },

@@ -43,7 +43,7 @@ pub type Prepare = fn(&Scene) -> LocalBoxFuture<'_, Write>;
 pub const WRITES: [(&str, Prepare); 12] = [
     ("PATCH /api/v1/proposals/{id}/text", |scene| Box::pin(scene.edit_by_token())),
     ("/rpc/conflicts/resolve", |scene| Box::pin(scene.take_theirs())),
-    ("/rpc/timeline/restore", |scene| Box::pin(scene.restore())),
+    ("/rpc/proposals/put_back", |scene| Box::pin(scene.restore())),
     ("/rpc/suggestions/accept", |scene| Box::pin(scene.accept())),
     ("POST /api/v1/threads/{thread}/accept", |scene| Box::pin(scene.accept_by_agent())),
     ("/rpc/proposals/merge_without_rest", |scene| Box::pin(scene.merge_without_rest())),
@@ -114,7 +114,11 @@ impl Scene {
     async fn restore(&self) -> Write {
         let (proposal, text) = self.approved_and_changed().await;
         let rows = "title = 'Ledger' and pictures = (select pictures from revisions where proposal = $1)";
-        Write { text, rows, ..self.rpc(&self.world.ada, "timeline/restore", json!({ "proposal": proposal, "text": "1" }), proposal).await }
+        Write {
+            text,
+            rows,
+            ..self.rpc(&self.world.ada, "proposals/put_back", json!({ "proposal": proposal, "revision": 1 }), proposal).await
+        }
     }
 
     async fn accept(&self) -> Write {

@@ -112,7 +112,6 @@ fn proposals_read() -> Vec<Row> {
     vec![
         function("proposals/get", Read, "shows Kestrel ledger", |ids| form(&[("team", &ids.slug), ("design", "1"), ("number", "1")])),
         function("proposals/read", Read, "shows written twice", |ids| form(&[("proposal", &ids.proposal), ("side", "live")])),
-        function("proposals/render", Read, "shows Unsaved words", |ids| form(&[("proposal", &ids.proposal), ("text", "Unsaved words")])),
         function("proposals/compare", Read, "shows written twice", |ids| {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])
         }),
@@ -143,6 +142,7 @@ fn proposals_changed() -> Vec<Row> {
         function("proposals/merge_without_rest", Write, "conflict gate-not-met", |ids| {
             form(&[("proposal", &ids.proposal), ("revision", "1")])
         }),
+        function("proposals/put_back", Write, "conflict not-open", |ids| form(&[("proposal", &ids.merged), ("revision", "1")])),
         function("proposals/close", Write, "invalid reason", |ids| form(&[("proposal", &ids.proposal), ("reason", "")])),
         function("proposals/reopen", Write, "conflict not-closed", proposal),
     ]
@@ -154,7 +154,7 @@ fn timeline() -> Vec<Row> {
         function("timeline/point", Read, "shows Revision 1", |ids| form(&[("proposal", &ids.proposal), ("text[revision]", "1")])),
         function("timeline/restore", Write, "conflict not-open", |ids| form(&[("proposal", &ids.merged), ("text", "1")])),
         function("timeline/who_wrote", Read, "shows unknown", |ids| {
-            Body::Json(json!({ "proposal": ids.proposal, "passage": [{ "client": 1, "clock": 0, "units": 3 }] }))
+            Body::Json(json!({ "proposal": ids.proposal, "passage": [{ "client": 1, "units": 3 }] }))
         }),
     ]
 }

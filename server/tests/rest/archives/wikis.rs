@@ -44,31 +44,4 @@ async fn a_vault_arrives_without_its_hidden_remarks(db: PgPool) {
     laptop.run(0, &["export", "payments", "new"]).await;
     assert_eq!(laptop.read("new/1-limits/README.md"), "# Limits\n\nSlow them down.\n");
     assert_eq!(laptop.read("new/1-limits/notes.md"), "# Notes\n\n");
-
-    laptop.write("vault/.obsidian/app.json", "{}");
-    laptop.write("vault/plans/Rate limits.md", "# Option A\n\n# Option B\n");
-    laptop.run(0, &["import", "payments", "vault/plans", "--yes"]).await;
-    assert_eq!(world.design("2").await["title"], "Rate limits");
-}
-
-#[testkit::test(slow)]
-async fn a_single_file_with_a_new_remark_or_without_text_is_refused(db: PgPool) {
-    let world = World::new(db).await;
-    let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
-    let text = "# Limits\n\n```mermaid\n%% one\n%% two\ngraph\n```\n\nSlow them down. %%Ask about the budget.%%\n";
-    let form = [("team", "payments"), ("title", ""), ("markdown", text)];
-    assert!(world.ada.person.browser.rpc("designs/import", &form).await.text.contains("Line 9 has a remark"));
-
-    laptop.write("limits.md", text);
-    assert!(laptop.run(2, &["push", "limits.md", "--force"]).await.contains("limits.md:9 has a remark"));
-    assert!(laptop.run(0, &["push", "limits.md", "--allow-remarks"]).await.contains("D-1"));
-    laptop.write("limits.md", format!("{text}\nMore.\n"));
-    laptop.run(0, &["push", "limits.md"]).await;
-    laptop.write("limits.md", format!("{text}\nMore. %%And less.%%\n"));
-    assert!(laptop.run(2, &["push", "limits.md"]).await.contains("limits.md:11 has a remark"));
-    assert!(!world.text(&world.newest(1).await).await.contains("And less"));
-
-    laptop.write("empty.md", "\u{feff} \r\n");
-    assert!(laptop.run(2, &["push", "empty.md"]).await.contains("empty.md is empty"));
-    assert!(laptop.run(0, &["push", "empty.md", "--force"]).await.contains("D-2"));
 }

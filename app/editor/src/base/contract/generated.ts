@@ -27,7 +27,6 @@ export interface Operations {
   "pictures/replace": { input: ReplacePicture; output: number };
   "proposals/candidates": { input: FindCandidates; output: Array<Candidate> };
   "proposals/get": { input: GetProposal; output: ProposalPage };
-  "proposals/render": { input: RenderEditorText; output: RenderedText };
   "readers/stored": { input: ListStoredAccess; output: Array<StoredAccess> };
   "reviews/board": { input: GetReviewBoard; output: ReviewBoard };
   "sample/continue_as": { input: ContinueAs; output: null };
@@ -204,11 +203,9 @@ export type Change = { from: number; to: number; insert: string };
 /** Changes the caller's password and ends their other sessions. */
 export type ChangePassword = { current: string; new: string; revoke_tokens: boolean };
 
-/** Characters that one Yjs client inserted in a row. */
+/** A span of text written by one Yjs client. */
 export type ClientSpan = {
   client: number;
-  /** The clock of the first character. */
-  clock: number;
   /** The length in UTF-16 units. */
   units: number;
 };
@@ -449,7 +446,6 @@ export type Facts = {
   text_hash: string;
   /** A field's title, the first heading and a feature's name, as far as it has them. */
   titles: [string | null, string | null, string | null];
-  heading_place: HeadingPlace;
   number: number | null;
   /** Such as `KEP-3866`. */
   name: string | null;
@@ -528,7 +524,7 @@ export type GetDesignCards = { team: string; numbers: Array<number> };
 /** Returns the caller's account, teams and inbox count, which every page shows, or `None` if no one is signed in. */
 export type GetMe = Record<symbol, never>;
 
-/** Returns the authors of a passage of the live text (at most 10,000 spans), largest share first. */
+/** Returns the authors of a passage of the live text (at most 1,000 spans), largest share first. */
 export type GetPassageAuthors = { proposal: ProposalId; passage: Array<ClientSpan> };
 
 /** Returns what a proposal's page needs in every mode. */
@@ -560,14 +556,6 @@ export type Heading = {
   text: string;
   /** The `id` of its element. */
   anchor: string;
-};
-
-/** Where a text's first heading stands, which tells a title from the heading of a section. */
-export type HeadingPlace = {
-  /** Neither prose nor a feature's name stands above it. */
-  is_first: boolean;
-  /** It has level 1, and no later heading has. */
-  is_only: boolean;
 };
 
 /** A notice that something changed. */
@@ -1112,9 +1100,6 @@ export type RememberChoices = {
   /** The paths of files that become no design unless somebody asks. */
   skipped: Array<string>;
 };
-
-/** Renders the editor's text, which may be ahead of the server's, as the live text is rendered. Changes nothing. */
-export type RenderEditorText = { proposal: ProposalId; text: string };
 
 /** A rendered snapshot of a text. */
 export type RenderedText = {
@@ -1690,7 +1675,7 @@ export type TextEvent =
 export type TextFile = { path: string; text: string };
 
 /** How a span of text got into the proposal. */
-export type TextOrigin = "wrote" | "brought" | "put_back" | { suggested: Person } | "moved" | "accepted" | "unknown";
+export type TextOrigin = "wrote" | "brought" | "put_back" | { suggested: Person } | "accepted" | "unknown";
 
 /** A thread and its comments. */
 export type Thread = {

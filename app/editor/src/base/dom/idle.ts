@@ -1,5 +1,4 @@
 /** Runs low-priority tasks while the page is idle. */
-import { isTyping } from "./typing.ts";
 
 /** Leaves the first seconds to the user. */
 const INITIAL_DELAY_MS = 3_000;
@@ -9,14 +8,13 @@ const FALLBACK_DELAY_MS = 100;
 const whenIdle: (task: () => void) => unknown = "requestIdleCallback" in globalThis ? requestIdleCallback : (task) => setTimeout(task, FALLBACK_DELAY_MS);
 
 /** Runs the tasks in order, ignoring failures. Returns a function that cancels the rest. */
-export function runWhenIdle(tasks: (() => unknown)[], delay = INITIAL_DELAY_MS): () => void {
+export function runWhenIdle(tasks: (() => unknown)[]): () => void {
   const left = [...tasks];
   const next = async () => {
-    // The browser is also idle between two keys, and a task would delay the second.
-    if (!isTyping()) await Promise.allSettled([left.shift()?.()]);
+    await Promise.allSettled([left.shift()?.()]);
     if (left.length > 0) whenIdle(() => void next());
   };
-  const timer = setTimeout(() => whenIdle(() => void next()), delay);
+  const timer = setTimeout(() => whenIdle(() => void next()), INITIAL_DELAY_MS);
   return () => {
     clearTimeout(timer);
     left.length = 0;

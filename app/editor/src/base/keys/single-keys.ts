@@ -1,5 +1,4 @@
 /** Shortcuts without Control or Command, and the setting that disables them (WCAG 2.1.4). */
-import { shortcutKey } from "./shortcut-key.ts";
 
 /** Where keys are text input. A just-closed dialog's field keeps focus until the next frame. */
 const TEXT_INPUT = ":is(input, textarea, select, [contenteditable=true]):not(dialog:not([open]) *)";
@@ -15,11 +14,6 @@ let typedAt = -Infinity;
 /** Whether the event is a single character pressed outside any field, menu or dialog. */
 export function isSingleKey(event: KeyboardEvent): boolean {
   return isCharacter(event) && event.key !== " " && !ownsKeys(event.target) && event.timeStamp - typedAt > TYPING_MS;
-}
-
-/** Returns the shortcut that such a character stands for. */
-export function singleKey(event: KeyboardEvent): string | undefined {
-  return isSingleKey(event) ? shortcutKey(event) : undefined;
 }
 
 /** Whether keys pressed in an element are not for the page. */

@@ -61,20 +61,6 @@ export async function rpc<Name extends Operation>(name: Name, params: Input<Name
   throw new RpcError(response.status === 401 ? "signed-out" : "failed", [403, 409, 422].includes(response.status) ? answer.message : undefined, answer);
 }
 
-/** Calls an operation and blocks the page until it answers, which only printing needs. Returns null if the call fails. */
-export function rpcSync<Name extends Operation>(name: Name, params: Input<Name>): Output<Name> | null {
-  const request = new XMLHttpRequest();
-  request.open("POST", withActor(`/rpc/${name}`), false);
-  const headers = { accept: "application/json", "content-type": "application/json", [BUILD_HEADER]: pageBuild() };
-  for (const [header, value] of Object.entries(headers)) request.setRequestHeader(header, value);
-  try {
-    request.send(JSON.stringify(params));
-    return request.status === 200 ? (JSON.parse(request.responseText) as Output<Name>) : null;
-  } catch {
-    return null;
-  }
-}
-
 /** Returns the seconds that a response asks to wait, or 0. */
 export function retryAfter(response: Response): number {
   return Number(response.headers.get("retry-after")) || 0;

@@ -1,28 +1,21 @@
-/** Names a passage's characters by their Yjs ids. The server knows who wrote each, and where a moved one comes from. */
+/** Attributes a passage to the Yjs clients that inserted it. */
 import type * as Y from "yjs";
 
 import type { ClientSpan } from "../../base/contract/generated.ts";
 
-/** Characters that one client inserted in a row. */
+/** How much of a passage one client wrote. */
 export type Contribution = ClientSpan;
 
-/** Returns the characters in a range of the shared text, in as few spans as possible. */
+/** Returns one entry per client for a range of the shared text. */
 export function contributionsIn(text: Y.Text, from: number, to: number): Contribution[] {
-  const spans: Contribution[] = [];
+  const units = new Map<number, number>();
   let at = 0;
-  // Yjs exposes a character's id only through its internal item list.
+  // Yjs exposes a character's client only through its internal item list.
   for (let item = text._start; item !== null && at < to; item = item.right) {
     if (item.deleted || !item.countable) continue;
-    const skipped = Math.max(0, from - at);
-    const units = Math.min(item.length, to - at) - skipped;
-    if (units > 0) spans.push({ client: item.id.client, clock: item.id.clock + skipped, units });
+    const within = Math.min(at + item.length, to) - Math.max(at, from);
+    if (within > 0) units.set(item.id.client, (units.get(item.id.client) ?? 0) + within);
     at += item.length;
   }
-  const joined: Contribution[] = [];
-  for (const span of spans.sort((a, b) => a.client - b.client || a.clock - b.clock)) {
-    const last = joined.at(-1);
-    if (last?.client === span.client && last.clock + last.units === span.clock) last.units += span.units;
-    else joined.push(span);
-  }
-  return joined;
+  return [...units].map(([client, count]) => ({ client, units: count }));
 }

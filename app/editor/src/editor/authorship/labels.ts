@@ -11,8 +11,6 @@ export function describeOrigin({ how }: AuthorShare): string {
       return "imported it from a file or template";
     case "put_back":
       return "restored it from an earlier text, which someone else may have written";
-    case "moved":
-      return "somebody else may have written it";
     case "accepted":
       return "it was there before this proposal, or was merged since";
     default:
@@ -21,7 +19,6 @@ export function describeOrigin({ how }: AuthorShare): string {
 }
 
 export function authorName({ who, how }: AuthorShare): string {
-  if (how === "moved") return who ? `Moved here by ${signature(who)}` : "Moved here";
   if (who) return signature(who);
   return how === "accepted" ? "The accepted text" : "Unknown";
 }

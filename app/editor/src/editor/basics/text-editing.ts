@@ -9,7 +9,6 @@ import { hiddenCharacters } from "../../markdown/invisible/labels.ts";
 import { markdownKeys } from "../../markdown/formatting/commands.ts";
 import { markdownLanguage } from "../../markdown/syntax/language.ts";
 import { theme } from "./editor-theme.ts";
-import { otherLayouts } from "./other-layouts.ts";
 
 /** Space kept between the caret and the window's edges, in px. The page's bar is sticky. */
 export const MARGINS = { top: 96, bottom: 48 };
@@ -19,7 +18,6 @@ export function textEditing(): Extension {
   return [
     nonce(),
     keymap.of([...markdownKeys, ...searchKeymap, ...defaultKeymap]),
-    otherLayouts,
     markdownLanguage(),
     indentUnit.of("    "),
     EditorState.tabSize.of(4),

@@ -38,5 +38,5 @@ export function escapeCell(text: string): string {
 /** Reduces Markdown to inline content: drops heading, quote and lone list markers, and turns each code line into inline code. */
 export function flattenBlocks(markdown: string): string {
   const text = markdown.replace(/^ *(`{3,}).*\n([^]*?)\n *\1$/gm, (_, __, code: string) => code.replace(/^\s*(\S.*)$/gm, (___, line: string) => inlineCode(line)));
-  return text.replace(/^(?:> )?(?:[-+*]|\d+[.)]) (.*)$/, "$1").replace(/^(#{1,6}|>) /gm, "");
+  return text.replace(/^(#{1,6}|>) /gm, "").replace(/^(?:[-+*]|\d+[.)]) (.*)$/, "$1");
 }

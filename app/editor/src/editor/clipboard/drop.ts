@@ -9,7 +9,7 @@ import { selectedGrid } from "../../markdown/table/grid.ts";
 import { isMac } from "../../base/dom/platform.ts";
 import { type Copied, readCopied } from "./copy.ts";
 import { transferRows, wholeLines } from "./paste-rows.ts";
-import { takenReading, textEdit } from "./paste-text.ts";
+import { otherReading, textEdit } from "./paste-text.ts";
 
 /** The views whose own selection is being dragged. */
 const dragging = new WeakSet<EditorView>();
@@ -32,7 +32,7 @@ export function dropEdit(state: EditorState, at: number, text: string, own: Copi
   return {
     changes: cut.changes.compose(paste.changes),
     selection,
-    effects: paste.effects.filter((effect) => !effect.is(takenReading)),
+    effects: paste.effects.filter((effect) => !effect.is(otherReading)),
     userEvent,
     filter: false,
   };

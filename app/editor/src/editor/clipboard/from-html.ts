@@ -2,7 +2,6 @@
 import { wrapPreformatted } from "./html/code.ts";
 import { createConverter } from "./html/converter.ts";
 import { restoreCode } from "./html/find-code.ts";
-import { FORMULA_LOST } from "./html/formulas.ts";
 import { numberHeadings } from "./html/heading-numbers.ts";
 import { linkRules } from "./html/links.ts";
 import { keepMeaning } from "./html/meaning.ts";
@@ -12,9 +11,9 @@ import { parseStyled } from "./html/styles.ts";
 const convert = createConverter(linkRules);
 
 /** Converts HTML to Markdown. The HTML is parsed outside the page, so nothing in it runs or loads. */
-export function htmlToMarkdown(html: string, warn: (message: string) => void = () => {}): string {
+export function htmlToMarkdown(html: string): string {
   const body = parseStyled(html);
-  if (keepMeaning(body).has("formula")) warn(FORMULA_LOST);
+  keepMeaning(body);
   wrapPreformatted(body);
   if (isFromOffice(body)) {
     // Google Docs wraps everything in an inline element, around which Turndown would repeat the indent of the first line.

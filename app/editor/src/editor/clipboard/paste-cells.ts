@@ -1,7 +1,10 @@
 /** Pastes a spreadsheet's cells. */
-import { ChangeSet, type EditorState, type TransactionSpec } from "@codemirror/state";
+import { ChangeSet, EditorState, type TransactionSpec } from "@codemirror/state";
 
-import { escapeLiteral, markLiteral } from "../typing/markers/escapes/literal-signs.ts";
+import { markdownLanguage } from "../../markdown/syntax/language.ts";
+import { hasMarkup } from "../typing/markers/conversions/conversions.ts";
+import { hiddenMarkers } from "../typing/markers/hidden-markers.ts";
+import { isLive } from "../basics/is-live.ts";
 import { gridAfter } from "../table/actions/actions.ts";
 import { editRows } from "../table/actions/columns.ts";
 import { caretCell, extendRow } from "../table/caret.ts";
@@ -10,8 +13,6 @@ import { type Grid, RULE } from "../../markdown/table/grid.ts";
 import { EMPTY_CELL, emptyRow, RULE_CELL } from "../table/actions/new-table.ts";
 import { splitRow } from "../../markdown/table/row-lines.ts";
 import { escapeCell, type Rows } from "./cells.ts";
-import { asMarkdown } from "./text/as-markdown.ts";
-import { isMarkdown } from "./text/proof.ts";
 import { replaceWithAltText } from "../pictures/embedded-pictures.ts";
 
 /** Returns the edit that overwrites cells from the selection's start rightwards and downwards, growing the table as needed. */
@@ -59,10 +60,12 @@ export function cellsOverCells(state: EditorState, grid: Grid, text: string): Ro
   return to <= row.to && columnAt(row, from) < columnAt(row, to) && !text.trim().includes("\n") && cells.length > 1 ? [cells] : null;
 }
 
-/** Returns the source of plain cells. A table's own edits are not filtered, so each cell is escaped here, between a word and a full stop. */
+/** Returns the source of plain cells. A table's own edits are not filtered, so each cell is first pasted between a word and a full stop. */
 export function literalCells(rows: Rows): Rows {
-  const cells = [...new Set(rows.flat())].filter((cell) => /[\\*_~`$<&[]|:\S+:/.test(cell));
-  const written = escapeLiteral(cells.map((cell) => (isMarkdown(cell) ? asMarkdown(`a ${cell} .`) : `a ${markLiteral(cell)} .`)));
-  const sources = new Map(cells.map((cell, index) => [cell, written[index]!.slice(2, -2)]));
+  const plain = [...new Set(rows.flat())].filter((cell) => /[\\*_~`$<&[]|:\S+:/.test(cell) && !hasMarkup(cell));
+  const empty = EditorState.create({ extensions: [markdownLanguage(), isLive.of(true), hiddenMarkers] });
+  const insert = plain.map((cell) => `a ${cell.trimEnd()}.`).join("\n\n");
+  const written = empty.update({ changes: { from: 0, insert }, userEvent: "input.paste.text" }).newDoc;
+  const sources = new Map(plain.map((cell, index) => [cell, written.line(2 * index + 1).text.slice(2, -1) + /\s*$/.exec(cell)![0]]));
   return rows.map((row) => row.map((cell) => sources.get(cell) ?? cell));
 }

@@ -1,41 +1,23 @@
-/** Beside pasted text that could be Markdown or not, says which reading was taken and offers the other. */
-import {
-  type ChangeSet,
-  type EditorState,
-  type Extension,
-  type StateCommand,
-  StateEffect,
-  StateField,
-  Transaction,
-} from "@codemirror/state";
-import { EditorView } from "@codemirror/view";
+/** Beside pasted text that could be Markdown or not, offers the other reading. */
+import { type ChangeSet, type EditorState, type Extension, type StateCommand, StateField, Transaction } from "@codemirror/state";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 import { createEl } from "../../base/dom/dom.ts";
-import { tokens } from "../basics/editor-theme.ts";
 import { floatingToolbar } from "../controls/toolbar.ts";
-import { type TakenReading, takenReading, textEdit } from "./paste-text.ts";
+import { type OtherReading, otherReading, textEdit } from "./paste-text.ts";
 
-interface Offer extends TakenReading {
+interface Offer extends OtherReading {
   /** The state before the paste, and the edits since. */
   before: EditorState;
   paste: ChangeSet;
   since: ChangeSet;
 }
 
-const NAMES = { markdown: "Markdown", plain: "plain text" };
-const OTHER = { markdown: "plain", plain: "markdown" } as const;
-
-/** Keeps the offer after its reading was changed, so that it can be changed back. */
-const setOffer = StateEffect.define<Offer>();
-
 const offer = StateField.define<Offer | null>({
   create: () => null,
   update(shown, tr): Offer | null {
-    for (const effect of tr.effects) {
-      if (effect.is(setOffer)) return effect.value;
-      if (effect.is(takenReading)) return { ...effect.value, before: tr.startState, paste: tr.changes, since: tr.state.changes() };
-    }
+    const other = tr.effects.find((effect) => effect.is(otherReading))?.value;
+    if (other) return { ...other, before: tr.startState, paste: tr.changes, since: tr.state.changes() };
     const isColleagues = tr.annotation(ySyncAnnotation) !== undefined || tr.annotation(Transaction.remote) === true;
     if (!shown || (!tr.docChanged && !tr.selection)) return shown;
     let isTouched = !isColleagues;
@@ -50,17 +32,11 @@ const offer = StateField.define<Offer | null>({
 export const pasteOtherwise: StateCommand = ({ state, dispatch }) => {
   const shown = state.field(offer);
   if (!shown || state.readOnly) return false;
-  const { before, paste, since, text } = shown;
-  const reading = OTHER[shown.reading];
+  const { before, paste, since, text, reading } = shown;
   const other = before.update(textEdit(before, text, { reading }));
   const swap = paste.invert(before.doc).compose(other.changes);
-  const later = since.map(swap, true);
-  const effects = [
-    setOffer.of({ text, reading, before, paste: other.changes, since: later }),
-    EditorView.announce.of(`Pasted as ${NAMES[reading]}`),
-  ];
-  const selection = other.newSelection.map(later);
-  dispatch(state.update({ changes: swap.map(since), selection, effects, filter: false, userEvent: "input.paste", scrollIntoView: true }));
+  const selection = other.newSelection.map(since.map(swap, true));
+  dispatch(state.update({ changes: swap.map(since), selection, filter: false, userEvent: "input.paste", scrollIntoView: true }));
   return true;
 };
 
@@ -74,14 +50,13 @@ export const pasteChoice: Extension = [
       return shown && { pos: state.selection.main.head, above: false, variant: shown.reading };
     },
     groups(view): HTMLElement[][] {
-      const { reading } = view.state.field(offer)!;
-      const button = Object.assign(createEl("button", "cm-bar-button", `Paste as ${NAMES[OTHER[reading]]}`), { type: "button" });
+      const label = view.state.field(offer)?.reading === "markdown" ? "Paste as Markdown" : "Paste as plain text";
+      const button = Object.assign(createEl("button", "cm-bar-button", label), { type: "button" });
       button.addEventListener("click", () => {
         view.focus();
         pasteOtherwise(view);
       });
-      return [[createEl("span", "cm-paste-reading", `Pasted as ${NAMES[reading]}`)], [button]];
+      return [[button]];
     },
   }),
-  EditorView.theme({ ".cm-paste-reading": { paddingInline: "6px", color: tokens.MUTED, whiteSpace: "nowrap" } }),
 ];

@@ -2,24 +2,23 @@
 import { type EditorState, type StateCommand, StateEffect, type TransactionSpec } from "@codemirror/state";
 
 import { visibleTexts } from "../preview/visible/visible-text.ts";
+import { typedWords } from "../typing/markers/keyboard.ts";
 import { isLive } from "../basics/is-live.ts";
 import type { Change } from "../../markdown/table/cells.ts";
 import { gridAt, selectedGrid } from "../../markdown/table/grid.ts";
 import { gapsAroundRows, rowsAsTable } from "../table/actions/insert-rows.ts";
+import { contentOf } from "../../markdown/table/row-lines.ts";
 import { escapeCell, flattenBlocks, parseMarkdownTable, parseTabSeparated, type Rows, toMarkdownTable } from "./cells.ts";
 import { type Copied, placeOf } from "./copy.ts";
 import { cellsOverCells, literalCells, overwriteCells } from "./paste-cells.ts";
 import { aboveHeading, fitToContext, pasteStart } from "./paste-context.ts";
+import { isBetterPlain, isMarkdown, isSource, keepLines, unwrap } from "./paste-kind.ts";
 import { withLineBreaks } from "./paste-lines.ts";
-import { asMarkdown } from "./text/as-markdown.ts";
-import { couldBeMarkdown, isMarkdown } from "./text/proof.ts";
-import { hasLayout, unwrap } from "./text/prose.ts";
+import { hasIndentation, isDiff } from "./paste-loss.ts";
+import { withDollars } from "./paste-maths.ts";
 import { fencedCode } from "../../markdown/formatting/fence.ts";
 import { transferRows } from "./paste-rows.ts";
 import { continuesVerbatim } from "../../markdown/elements/verbatim.ts";
-
-/** A hunk's header, or a removed line above an added one. */
-const DIFF = /^@@ .* @@|^-(?!-).*\n\+(?!\+)/m;
 
 /** What is known about pasted text. */
 export interface Origin {
@@ -35,13 +34,13 @@ export interface Origin {
 
 type Reading = "markdown" | "plain";
 
-/** A paste that can be read in both ways, and the reading that was taken. */
-export interface TakenReading {
+/** How a paste could have been read instead. */
+export interface OtherReading {
   text: string;
   reading: Reading;
 }
 
-export const takenReading = StateEffect.define<TakenReading>();
+export const otherReading = StateEffect.define<OtherReading>();
 
 /** Pastes plain text as the clipboard's handler does. */
 export function pasteText(text: string, origin: Origin = {}): StateCommand {
@@ -57,31 +56,35 @@ export function textEdit(state: EditorState, text: string, origin: Origin): Tran
   const { own } = origin;
   const { from } = state.selection.main;
   if (origin.isPlain && state.facet(isLive)) return continuesVerbatim(state, from) ? codeEdit(state, text) : plainEdit(state, text);
-  const table = own?.kind === "words" || origin.reading ? null : tableEdit(state, own?.markdown ?? text, origin);
+  const table = own?.kind === "words" ? null : tableEdit(state, own?.markdown ?? text, origin);
   if (table) return table;
   if (continuesVerbatim(state, from)) return codeEdit(state, text);
   if (!state.facet(isLive)) return rawEdit(state, own?.markdown ?? text);
   if (own?.place && own.place === placeOf(state)) return sourceEdit(state, own.inPlace);
   if (own) return own.kind === "words" ? wordsEdit(state, text, own) : markdownEdit(state, own.markdown, own.endsMidLine);
-  const reading = origin.reading ?? (isMarkdown(text) ? "markdown" : "plain");
-  const effects = reading === "markdown" || couldBeMarkdown(text) ? takenReading.of({ text, reading }) : [];
-  if (reading === "plain") return { ...plainEdit(state, text, true), effects };
-  const isInCell = selectedGrid(state) !== null;
-  const source = asMarkdown(text, !isInCell);
-  return { ...(isInCell || !source.includes("\n") ? rawEdit(state, source) : markdownEdit(state, source)), effects };
+  const grid = selectedGrid(state);
+  const beginsLine = !grid && /^(#+|\[.\])?$/.test(contentOf(state.sliceDoc(state.doc.lineAt(from).from, from)));
+  const formulas = withDollars(text);
+  const couldBeMarkdown = isMarkdown(formulas, beginsLine) || formulas !== text;
+  const reading = origin.reading ?? (couldBeMarkdown && !isBetterPlain(formulas) ? "markdown" : "plain");
+  const effects = couldBeMarkdown ? otherReading.of({ text, reading: reading === "plain" ? "markdown" : "plain" }) : [];
+  if (reading === "plain") return { ...plainEdit(state, couldBeMarkdown ? text : unwrap(text)), effects };
+  const source = isSource(formulas) || formulas !== text ? formulas : typedWords(text);
+  return { ...(grid || !text.includes("\n") ? rawEdit(state, source) : markdownEdit(state, keepLines(source))), effects };
 }
 
-function plainEdit(state: EditorState, text: string, joinsWrapped = false): TransactionSpec {
-  if (selectedGrid(state) || !(hasLayout(text) || DIFF.test(text))) return literalEdit(state, joinsWrapped ? unwrap(text) : text);
-  return markdownEdit(state, fencedCode(text.replace(/^\s*\n/, ""), DIFF.test(text) ? "diff" : ""));
+/** Only a block of code shows indentation. */
+function plainEdit(state: EditorState, text: string): TransactionSpec {
+  if (selectedGrid(state) || !(hasIndentation(text) || isDiff(text))) return literalEdit(state, text);
+  return markdownEdit(state, fencedCode(text.replace(/^\s*\n|\s+$/g, ""), isDiff(text) ? "diff" : ""));
 }
 
 /** Returns null unless the text is rows or cells. */
 function tableEdit(state: EditorState, text: string, { own, hasHtml }: Origin): TransactionSpec | null {
   const { main } = state.selection;
+  const rows = transferRows(state, main, text);
+  if (rows) return { ...rows, userEvent: "input.paste.table" };
   const [grid, isFormatted] = [selectedGrid(state), state.facet(isLive)];
-  const source = (rows: string): string => (isFormatted && !own ? asMarkdown(rows, false) : rows);
-  if (transferRows(state, main, text)) return { ...transferRows(state, main, source(text)), userEvent: "input.paste.table" };
   // A selection of several cells may begin in code.
   const overCells = grid && cellsOverCells(state, grid, text.replaceAll("\t", " | "));
   if (continuesVerbatim(state, main.from) && !overCells) return null;
@@ -90,7 +93,7 @@ function tableEdit(state: EditorState, text: string, { own, hasHtml }: Origin): 
   if (grid) return cells && cellsEdit(state, cells);
   if (cells && cells.length > 1 && !hasHtml && !own) return sourceEdit(state, `${fitToContext(state, toMarkdownTable(cells))}\n`);
   const table = isFormatted ? rowsAsTable(state, text) : null;
-  return table === null ? null : markdownEdit(state, source(table));
+  return table === null ? null : markdownEdit(state, table);
 }
 
 function edit(change: Change, userEvent: string): TransactionSpec {

@@ -4,14 +4,12 @@ import type { ChangeSpec, EditorState, Extension, TransactionSpec } from "@codem
 import { EditorView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 
-import { announce } from "../../base/dom/toast.ts";
 import { cleanText } from "../basics/clean-text.ts";
 import { copying, readCopied } from "./copy.ts";
 import { dropping } from "./drop.ts";
 import { type EmbeddedPicture, extractPictures } from "../pictures/embedded-pictures.ts";
 import { fencedCode } from "../../markdown/formatting/fence.ts";
 import { htmlToMarkdown } from "./from-html.ts";
-import { FORMULA } from "./html/formulas.ts";
 import { hasOfficeCode } from "./html/office.ts";
 import { MEANINGFUL_STYLE, parseStyled } from "./html/styles.ts";
 import { linkSpec } from "../links/link-field.ts";
@@ -107,7 +105,7 @@ export function neutraliseStyles(html: string): string {
 /** Part of a single line from a code block counts as plain text. */
 export function isFormatted(html: string, plain: string): boolean {
   if (html === "") return false;
-  const matters = (element: Element) => element.matches(`${FORMATTED}, ${FORMULA}`) || MEANINGFUL_STYLE.test(element.getAttribute("data-style") ?? "");
+  const matters = (element: Element) => element.matches(FORMATTED) || MEANINGFUL_STYLE.test(element.getAttribute("data-style") ?? "");
   const body = parseStyled(html);
   const found = Array.from(body.querySelectorAll("*")).filter(matters);
   return plain.trim().includes("\n") ? found.length > 0 || hasOfficeCode(body) : found.some((element) => !element.closest("pre"));
@@ -116,7 +114,7 @@ export function isFormatted(html: string, plain: string): boolean {
 /** Returns nothing if the plain text says as much, or if the HTML defeats the converter. */
 function convert(html: string, plain: string): string {
   try {
-    return isFormatted(html, plain) || (plain === "" && html !== "") ? cleanText(htmlToMarkdown(html, announce)) : "";
+    return isFormatted(html, plain) || (plain === "" && html !== "") ? cleanText(htmlToMarkdown(html)) : "";
   } catch {
     return "";
   }

@@ -74,12 +74,6 @@ export function choiceButton(view: EditorView, name: string, actions: readonly T
   return opening(button, () => renderMenu(view, name, actions, "menuitemradio"));
 }
 
-/** Returns a button with a name, which opens a menu. */
-export function menuButton(view: EditorView, name: string, actions: readonly ToolbarAction[]): HTMLElement {
-  const button = renderButton("cm-bar-button", createEl("span", "", name), createIcon("chevron-down"));
-  return opening(button, () => renderMenu(view, name, actions, "menuitemcheckbox"));
-}
-
 /** Returns the "⋯" button. */
 export function moreButton(view: EditorView, actions: readonly ToolbarAction[]): HTMLElement {
   const button = renderButton("cm-bar-button", createIcon("ellipsis"));

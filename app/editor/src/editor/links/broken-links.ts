@@ -1,13 +1,12 @@
 /** Marks the links in sight that lead nowhere, once typing pauses. */
 import { syntaxTree } from "@codemirror/language";
-import { type EditorState, type Extension, Prec, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
+import { type EditorState, type Extension, Prec, RangeSet, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import { type Anchors, anchorsIn, findAnchor } from "../../markdown/anchors/anchors.ts";
 import { type Definitions, definitionsIn } from "../../markdown/elements/definitions.ts";
 import { addressAt, designFile, resolveAddress } from "../preview/open-link.ts";
 import { isFilePath, isMissingFile, NO_ADDRESS, NO_FILE, NO_HEADING } from "../../markdown/references/broken-links.ts";
-import { mendLinkBar } from "./mend-link.ts";
 
 /** Longer than the gaps between keys, so that a half-typed address is not marked and typing never waits for a check. */
 const PAUSE_MS = 600;
@@ -54,15 +53,8 @@ function linksInSight({ state, visibleRanges }: EditorView): { from: number; to:
   return links;
 }
 
-const setMarks = StateEffect.define<DecorationSet>();
-
-const brokenMarks = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update: (marks, tr) => tr.effects.find((effect) => effect.is(setMarks))?.value ?? marks.map(tr.changes),
-  provide: (field) => Prec.highest(EditorView.decorations.from(field)),
-});
-
 class BrokenLinks {
+  decorations: DecorationSet = Decoration.none;
   readonly #view: EditorView;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -71,7 +63,8 @@ class BrokenLinks {
     queueMicrotask(() => void this.#mark());
   }
 
-  update({ docChanged, viewportChanged, state, startState }: ViewUpdate): void {
+  update({ changes, docChanged, viewportChanged, state, startState }: ViewUpdate): void {
+    this.decorations = this.decorations.map(changes);
     if (docChanged || viewportChanged || syntaxTree(state) !== syntaxTree(startState)) this.#schedule();
   }
 
@@ -91,22 +84,20 @@ class BrokenLinks {
     if (view.state.doc !== state.doc || !view.dom.isConnected) return;
     // Changing the DOM during composition breaks the input method.
     if (view.composing) return this.#schedule();
-    const marks = links.flatMap(({ from, to, address }, n) => {
+    const marks = links.flatMap(({ from, to }, n) => {
       const title = reasons[n];
-      // An attribute, because marks are compared by nothing else of their spec.
-      const lost: Record<string, string> = title === NO_HEADING ? { "data-lost-address": address } : {};
-      return title ? [Decoration.mark({ class: "cm-broken-link", attributes: { title, ...lost } }).range(from, to)] : [];
+      return title ? [Decoration.mark({ class: "cm-broken-link", attributes: { title } }).range(from, to)] : [];
     });
     const found = Decoration.set(marks, true);
-    if (!RangeSet.eq([found], [view.state.field(brokenMarks)])) view.dispatch({ effects: setMarks.of(found) });
+    if (RangeSet.eq([found], [this.decorations])) return;
+    this.decorations = found;
+    view.dispatch({});
   }
 }
 
 /** The mark is innermost, so that its colour and its title win. */
 export const brokenLinks: Extension = [
-  brokenMarks,
-  ViewPlugin.fromClass(BrokenLinks),
-  mendLinkBar(brokenMarks),
+  Prec.highest(ViewPlugin.fromClass(BrokenLinks, { decorations: (plugin) => plugin.decorations })),
   EditorView.theme({
     ".cm-link:has(.cm-broken-link)": { textDecoration: "none" },
     ".cm-broken-link": { textDecoration: "underline dashed var(--danger) 1px", textUnderlineOffset: "3px" },

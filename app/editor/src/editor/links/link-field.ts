@@ -4,7 +4,6 @@ import { type EditorState, type Extension, Prec, StateEffect, StateField, type T
 import { type Command, Decoration, EditorView, keymap, showTooltip, type Tooltip, type TooltipView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 
-import { shortcutKey } from "../../base/keys/shortcut-key.ts";
 import { parseToSelection, type TextRange, textRangesIn } from "../../markdown/elements/text-ranges.ts";
 import { addLink, addressOf, changeLink, linkAround } from "../typing/markers/links.ts";
 import { currentTeam } from "../../base/session/teams.ts";
@@ -159,7 +158,7 @@ function listenForLeaving(view: EditorView, form: HTMLElement): void {
   form.addEventListener("mousedown", (event) => event.target instanceof HTMLInputElement || event.preventDefault());
   form.addEventListener("keydown", (event) => {
     // The link key goes on to the page, where it opens the palette.
-    if (shortcutKey(event).toLowerCase() === "k" && (event.ctrlKey || event.metaKey)) close(view);
+    if (event.key.toLowerCase() === "k" && (event.ctrlKey || event.metaKey)) close(view);
     if (event.key !== "Escape" || event.isComposing) return;
     event.preventDefault();
     event.stopPropagation();

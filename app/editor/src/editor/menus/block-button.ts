@@ -175,6 +175,7 @@ const style = EditorView.theme({
   },
   "[data-search-hint] > :not(br)": { visibility: "hidden" },
   ".cm-search-hint": { color: "var(--text-muted)", pointerEvents: "none", userSelect: "none" },
+  "@media print": { ".cm-add-block": { display: "none" } },
 });
 
 export const blockButton: Extension = [

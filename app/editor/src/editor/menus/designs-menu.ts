@@ -4,13 +4,13 @@ import type { CompletionContext, CompletionResult } from "@codemirror/autocomple
 import type { DesignCard } from "../../base/contract/generated.ts";
 import { stageBadge } from "../../markdown/references/cards.ts";
 import { currentDesign, meaningOf } from "../../markdown/references/meaning.ts";
-import { designName, designUrl, fullDesignName, NAME_START } from "../../markdown/references/names.ts";
+import { designName, designUrl, fullDesignName } from "../../markdown/references/names.ts";
 import { rpc } from "../../base/net/rpc.ts";
 import { currentTeam } from "../../base/session/teams.ts";
 import { isVerbatim } from "../../markdown/elements/verbatim.ts";
 
 /** Matches `D-` followed by a number or title words. */
-const QUERY = new RegExp(String.raw`${NAME_START}(D-(\d{0,9}|\p{L}[\p{L}\p{M}\p{N} '’-]{0,40}))$`, "u");
+const QUERY = /(?:^|[\s([>*_])(D-(\d{0,9}|\p{L}[\p{L}\p{M}\p{N} '’-]{0,40}))$/u;
 
 export async function designsMenu(context: CompletionContext): Promise<CompletionResult | null> {
   const line = context.state.doc.lineAt(context.pos);

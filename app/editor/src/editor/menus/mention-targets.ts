@@ -3,10 +3,9 @@ import { rpc, toForm } from "../../base/net/rpc.ts";
 import { createEl, createIcon } from "../../base/dom/dom.ts";
 import { hueOf, initials, fetchMembers } from "../../base/net/members.ts";
 import { match } from "../../base/matching/match.ts";
-import { MENTION_SIGN } from "../../markdown/references/names.ts";
 
 /** Matches a partly typed name of up to four words. */
-const QUERY = new RegExp(String.raw`${MENTION_SIGN}((?:[\p{L}\p{N}][\p{L}\p{M}\p{N}'’.-]*(?: [\p{L}\p{N}][\p{L}\p{M}\p{N}'’.-]*){0,3} ?)?)$`, "u");
+const QUERY = /(?:^|[\s([>*_])@((?:[\p{L}\p{N}][\p{L}\p{M}\p{N}'’.-]*(?: [\p{L}\p{N}][\p{L}\p{M}\p{N}'’.-]*){0,3} ?)?)$/u;
 const MAX_OPTIONS = 8;
 /** Team membership changes rarely. */
 const CACHE_TTL_MS = 300_000;

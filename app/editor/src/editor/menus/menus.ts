@@ -3,14 +3,13 @@ import { acceptCompletion, autocompletion, startCompletion } from "@codemirror/a
 import { EditorState, Prec, type Extension } from "@codemirror/state";
 import { EditorView, keymap, ViewPlugin } from "@codemirror/view";
 
-import { MENTION_SIGN, NAME_START } from "../../markdown/references/names.ts";
 import { blockButton, blockSearch } from "./block-button.ts";
 import { designsMenu } from "./designs-menu.ts";
 import { insertMenu, renderOptionIcon } from "./insert-menu.ts";
 import { peopleMenu, renderOptionAvatar } from "./people-menu.ts";
 
 /** Matches a trigger and up to 100 characters of query before the caret. */
-const TRIGGER = new RegExp(String.raw`(?=[/@＠D])(?:(?<=^|[\s([>*_])/|${MENTION_SIGN}|${NAME_START}D-).{0,100}$`, "u");
+const TRIGGER = /(?:^|[\s([>*_])(?:[/@]|D-).{0,100}$/u;
 
 const sources = [insertMenu, peopleMenu, designsMenu].map((autocomplete) => ({ autocomplete }));
 

@@ -4,16 +4,18 @@ import { adoptStyles } from "../../base/dom/style-sheet.ts";
 import { announce, showToast } from "../../base/dom/toast.ts";
 import type { Doubt } from "../../sync/moves/doubts.ts";
 
-const SENTENCE = "Somebody moved or removed text while you edited it. Check that it now reads as you meant.";
-
-const LABELS: Readonly<Record<Doubt["did"], string>> = { wrote: "You wrote", deleted: "You deleted", moved: "You moved" };
+const WORDS: Readonly<Record<Doubt["did"], readonly [sentence: string, label: string]>> = {
+  wrote: ["Somebody moved or removed text while you wrote in it. Check that your words are in the right place.", "You wrote"],
+  deleted: ["Somebody moved text while you edited it. What you deleted there may be back.", "You deleted"],
+  moved: ["Somebody else moved this text at the same time. Check that it stands once, and where you want it.", "You moved"],
+};
 
 /** Each line costs a search of the whole text. */
 const MAX_SOUGHT_LINES = 20;
 
 const STYLE = `
 .notice.versions { max-inline-size: 34rem; box-shadow: var(--shadow-high); pointer-events: auto; }
-.versions > div { min-inline-size: 0; max-block-size: min(20rem, 40vh); overflow: auto; }
+.versions > div { min-inline-size: 0; max-block-size: min(16rem, 28vh); overflow: auto; }
 .versions dl { display: grid; grid-template-columns: auto 1fr; align-items: baseline; gap: var(--space-1) var(--space-3); margin: var(--space-2) 0 0; }
 .versions dt { font-weight: 600; }
 .versions dd { margin: 0; white-space: pre-line; overflow-wrap: anywhere; }
@@ -26,32 +28,17 @@ export interface NoticeHost {
   focus(): void;
 }
 
-interface Notice {
-  list: HTMLElement;
-  listed: Set<string>;
-  /** The label of each version of theirs. All of the user's edits in that passage stand above it. */
-  versions: Map<string, HTMLElement>;
-}
-
-/** The open notice, which takes further passages. */
-let opened: Notice | null = null;
+/** The open notice of each kind, which takes further passages, and the passages that it lists. */
+const notices = new Map<Doubt["did"], { list: HTMLElement; listed: Set<string> }>();
 
 export function showDoubt({ did, own, theirs }: Doubt, handle: NoticeHost): void {
-  opened ??= openNotice(handle);
-  const { list, listed, versions } = opened;
-  if (listed.size === listed.add(JSON.stringify([did, own, theirs])).size) return;
-  const version = versions.get(theirs);
-  if (version) {
-    version.before(...row(LABELS[did], own));
-    return;
-  }
-  list.append(...row(LABELS[did], own));
+  const { list, listed } = notices.get(did) ?? openNotice(did, handle);
+  if (listed.size === listed.add(JSON.stringify([own, theirs])).size) return;
+  const rows: [string, string][] = [[WORDS[did][1], own]];
   // Two moves of one text differ only in their places.
-  if (did !== "moved" || theirs.trim() !== own.trim()) {
-    const [label, text] = row("Their version", theirs);
-    versions.set(theirs, label);
-    list.append(label, text);
-  }
+  if (theirs.trim() !== own.trim()) rows.push(["Their version", theirs]);
+  for (const [name, text] of rows)
+    list.append(createEl("dt", "", name), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)"));
   if (findOnce(handle.text(), theirs) === null) return;
   const show = button("button compact", "Show", () => {
     const at = findOnce(handle.text(), theirs);
@@ -61,10 +48,6 @@ export function showDoubt({ did, own, theirs }: Doubt, handle: NoticeHost): void
   list.lastElementChild!.append(" ", show);
 }
 
-function row(label: string, text: string): [HTMLElement, HTMLElement] {
-  return [createEl("dt", "", label), createEl("dd", "", text.trim().replace(/\n+/g, "\n") || "(empty)")];
-}
-
 /** Returns where the first of a passage's lines stands that the text has exactly once. */
 function findOnce(text: string, passage: string): number | null {
   const lines = passage.split("\n", MAX_SOUGHT_LINES).map((line) => line.trim());
@@ -72,11 +55,11 @@ function findOnce(text: string, passage: string): number | null {
   return line === undefined ? null : text.indexOf(line);
 }
 
-function openNotice(handle: NoticeHost): Notice {
+function openNotice(did: Doubt["did"], handle: NoticeHost): { list: HTMLElement; listed: Set<string> } {
   adoptStyles("versions", STYLE);
-  const [notice, body, list] = [createEl("div", "notice warning versions"), createEl("div", "", SENTENCE), createEl("dl")];
+  const [notice, body, list] = [createEl("div", "notice warning versions"), createEl("div", "", WORDS[did][0]), createEl("dl")];
   const close = button("button compact", "Close", () => {
-    opened = null;
+    notices.delete(did);
     notice.remove();
     handle.focus();
   });
@@ -85,7 +68,7 @@ function openNotice(handle: NoticeHost): Notice {
   body.append(list);
   notice.append(body, close);
   showToast(notice);
-  return { list, listed: new Set(), versions: new Map() };
+  return notices.set(did, { list, listed: new Set() }).get(did)!;
 }
 
 function button(classes: string, label: string, onClick: () => void): HTMLButtonElement {

@@ -33,7 +33,7 @@ const text = EditorView.theme({
   ".cm-sup": { fontSize: "max(0.75em, var(--size-least))", verticalAlign: "super", lineHeight: "1" },
   // Collapsible, so that no row starts with it.
   ".cm-soft-break": { whiteSpace: "normal" },
-  ".cm-inline-code": { fontFamily: MONO, fontVariantLigatures: "none", fontSize: "max(0.875em, var(--size-least))", backgroundColor: CODE, border: `1px solid ${BORDER}`, borderRadius: "4px", padding: "0.05em 0.3em" },
+  ".cm-inline-code": { fontFamily: MONO, fontSize: "max(0.875em, var(--size-least))", backgroundColor: CODE, border: `1px solid ${BORDER}`, borderRadius: "4px", padding: "0.05em 0.3em" },
   ".cm-link": { color: ACCENT, textDecoration: "underline", textDecorationThickness: "1px", textUnderlineOffset: "3px" },
   ".cm-mention": { color: ACCENT, backgroundColor: ACCENT_SOFT, borderRadius: "4px", padding: "0.05em 0.25em", fontWeight: "500" },
   ".cm-image": { display: "var(--in-theme, inline)", color: MUTED, fontSize: "0.9em" },

@@ -1,14 +1,14 @@
 /**
  * Keeps the keys that a writer presses after a merge has locked their text, and types them in the proposal that takes their edits.
- * Without it, the rest of a sentence would be lost while the page moves on. It also types what was kept while a new design opened.
+ * Without it, the rest of a sentence would be lost while the page moves on.
  */
 import type { Transaction } from "@codemirror/state";
 import { EditorView, runScopeHandlers } from "@codemirror/view";
 
-import { EDITING_KEY, takeEarlyInput } from "../../base/keys/early-input.ts";
-
 /** This many UTF-16 units before the caret must be the same in both texts. */
 const CONTEXT_LENGTH = 40;
+
+const EDITING_KEY = /^(Enter|Backspace|Delete)$/;
 
 /** Keys that move to another place, after which no key is meant for the caret. */
 const LEAVING_KEY = /^(Escape|Tab|Arrow.*|Home|End|Page.*)$/;
@@ -46,25 +46,10 @@ export function lockedCaret(view: EditorView): number | undefined {
 export function typeKeptKeys(view: EditorView): void {
   const keys = view.state.readOnly ? [] : (current?.keys ?? []);
   forget();
-  for (const key of keys) press(view, key);
-}
-
-/** Enters what was typed and pasted while the editor opened, if it is the editor of the design that was just created. */
-export function enterEarlyInput(view: EditorView, isNewDesign: boolean): void {
-  const inputs = takeEarlyInput();
-  if (!isNewDesign || inputs.length === 0) return;
-  // The caret was not placed if another control had the focus.
-  if (view.state.selection.main.head === 0) view.dispatch({ selection: { anchor: view.state.doc.length } });
-  for (const input of inputs) {
-    if ("key" in input) press(view, input.key);
-    else if ("text" in input) type(view, input.text);
-    else view.contentDOM.dispatchEvent(new ClipboardEvent("paste", { clipboardData: input.pasted, bubbles: true, cancelable: true }));
+  for (const key of keys) {
+    if (EDITING_KEY.test(key)) runScopeHandlers(view, new KeyboardEvent("keydown", { key }), "editor");
+    else type(view, key);
   }
-}
-
-function press(view: EditorView, key: string): void {
-  if (EDITING_KEY.test(key)) runScopeHandlers(view, new KeyboardEvent("keydown", { key }), "editor");
-  else type(view, key);
 }
 
 function type(view: EditorView, text: string): void {

@@ -68,8 +68,7 @@ export async function loadImage(drawing: Drawn, source: string): Promise<HTMLIma
   const loaded = new Promise<unknown>((done) => (image.onload = image.onerror = done));
   // As an image, an SVG cannot run scripts, load resources or style the page.
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(drawing.svg)}`;
-  // A picture that the page has shown before is there at once, which printing relies on.
-  if (!image.complete) await loaded;
+  await loaded;
   return image;
 }
 

@@ -54,7 +54,7 @@ let lastId = 0;
 
 /** Renders a diagram after all earlier requests. Never rejects. */
 export function draw(source: string, dark: boolean, signs?: Record<string, Sign>): Promise<Drawing> {
-  const key = JSON.stringify([source.trimEnd(), dark, signs]);
+  const key = JSON.stringify([source, dark, signs]);
   const known = drawings.get(key);
   if (known) return Promise.resolve(known);
   const drawing = queue.then(() => drawings.get(key) ?? drawNow({ source, dark, signs }));

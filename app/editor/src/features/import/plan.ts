@@ -40,19 +40,14 @@ export async function planArchive({ entries, leftOut }: Archive, work: Work): Pr
       texts.push({ file, text });
       warnings.set(entry.path, [...(entry.warnings ?? []), ...notes]);
     }
+    if (texts.length === 0) continue;
     // Only links between pages need every path.
     const paths = (texts.some(({ text }) => /\[\[|notion\./.test(text)) ? entries : batch).map(({ path }) => path);
-    for (const isStandard of [false, true]) {
-      const some = texts.filter(({ file }) => Boolean(files.get(file.path)?.origin) === isStandard);
-      if (some.length === 0) continue;
-      // Without paths the server converts nothing, so a sign in a Word file or a web page is not taken for Outline's markup.
-      const request = { files: some.map(({ file, text }) => ({ path: file.path, text })), paths: isStandard ? [] : paths };
-      const answers = await call(work, "archives/describe", request);
-      for (const [at, { file }] of some.entries()) {
-        const { converted, ...facts } = answers[at]!;
-        file.facts = facts;
-        if (converted !== undefined) files.set(file.path, { ...files.get(file.path)!, ...blobEntry(file.path, new Blob([converted])) });
-      }
+    const answers = await call(work, "archives/describe", { files: texts.map(({ file, text }) => ({ path: file.path, text })), paths });
+    for (const [at, { file }] of texts.entries()) {
+      const { converted, ...facts } = answers[at]!;
+      file.facts = facts;
+      if (converted !== undefined) files.set(file.path, { ...files.get(file.path)!, ...blobEntry(file.path, new Blob([converted])) });
     }
   }
   work.progress("Looking for designs", 0, 0);

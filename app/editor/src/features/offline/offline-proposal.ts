@@ -1,5 +1,4 @@
 /** Opens an offline copy in the editor, and returns to the server's page once it is reachable. */
-import { directionOf } from "../../base/text/script.ts";
 import { actingAs } from "../../base/net/acting.ts";
 import type { EditorHandle, Mode, PageEvent } from "../../base/contract/contract.ts";
 import { createEl, createIcon } from "../../base/dom/dom.ts";
@@ -67,7 +66,7 @@ function renderHeader({ title, team, teamName, design, synced }: LabelRow, name:
   if (actingAs()) about.append(`You are ${name}. `);
   if (synced) about.append("Last synced ", timeElement(synced), ", with your changes. ");
   about.append("Comments, reviews and history need the network.");
-  head.append(crumbs, Object.assign(createEl("h1", "", title || "Untitled"), { dir: directionOf(title) ?? "" }), about);
+  head.append(crumbs, createEl("h1", "", title || "Untitled"), about);
   return head;
 }
 

@@ -1,5 +1,4 @@
 /** The command palette: a combobox with a listbox, following the ARIA authoring practices. */
-import { shortcutKey } from "../../base/keys/shortcut-key.ts";
 import { recentChoices, rememberChoice, type Choice } from "./recent-choices.ts";
 import { isMac } from "../../base/dom/platform.ts";
 import { isOutdated } from "../../base/net/build.ts";
@@ -152,7 +151,7 @@ class Palette {
     if (event.isComposing) return;
     const steps: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1, PageDown: 6, PageUp: -6 };
     // On a Mac, Control+N and Control+P move through any list.
-    const step = steps[event.key] ?? (isMac && event.ctrlKey ? { n: 1, p: -1 }[shortcutKey(event)] : undefined);
+    const step = steps[event.key] ?? (isMac && event.ctrlKey ? { n: 1, p: -1 }[event.key] : undefined);
     if (step !== undefined) this.#step(step);
     else if (event.key === "Enter" && event.target === this.#input) this.#enter(event.ctrlKey || event.metaKey);
     else return;

@@ -1,14 +1,11 @@
 /** The content of a design's or a comment's row. */
-import { directionOf } from "../../base/text/script.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import type { Found, PaletteItem, Segment } from "./item.ts";
 
 /** `title` is used unless the server has marked the title. */
 export function renderResult({ before, detail, design, found }: PaletteItem, title: readonly Node[]): (Node | string)[] {
   const name = createEl("span", "found-name");
-  const shown = name.appendChild(createEl("span", "found-title"));
-  shown.append(...(found ? renderSegments(found.title) : title));
-  shown.dir = directionOf(shown.textContent) ?? "";
+  name.appendChild(createEl("span", "found-title")).append(...(found ? renderSegments(found.title) : title));
   name.append(" ", createEl("span", "found-from", [before, found?.by, detail].filter(Boolean).join(" · ")));
   const parts: HTMLElement[] = [name];
   if (found && (found.line.length + found.missing.length > 0 || found.disagreed)) parts.push(renderLine(found));

@@ -1,6 +1,5 @@
 /** Handles global shortcuts by clicking or focusing elements of the page. */
 import { SHORTCUTS } from "../../base/keys/registry.ts";
-import { shortcutKey } from "../../base/keys/shortcut-key.ts";
 import { KeySequence } from "./sequence.ts";
 import { loadNow } from "../../base/net/chunks.ts";
 import { focusAndReveal } from "../../base/viewport/focus.ts";
@@ -19,7 +18,7 @@ const HANDLERS = {
 const sequence = new KeySequence(new Map(Object.entries(HANDLERS).map(([name, action]) => [SHORTCUTS[name as keyof typeof HANDLERS].keys[0], action])));
 
 export function handleKey(event: KeyboardEvent): void {
-  sequence.press(shortcutKey(event), event.timeStamp);
+  sequence.press(event.key, event.timeStamp);
 }
 
 function teamPath(): string | null {

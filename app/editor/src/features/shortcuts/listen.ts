@@ -3,7 +3,6 @@ import type { EditorHandle, ReaderHandle } from "../../base/contract/contract.ts
 import { togglePalette } from "../palette/open.ts";
 import { isMac } from "../../base/dom/platform.ts";
 import { comment, handleProposalKey } from "./proposal-keys.ts";
-import { shortcutKey } from "../../base/keys/shortcut-key.ts";
 import { isSingleKey, singleKeysOn, watchTyping } from "../../base/keys/single-keys.ts";
 
 /** One shared promise, so that keys are handled in order and before the next is pressed. */
@@ -37,7 +36,7 @@ export function listenForShortcuts(editor: () => EditorHandle | null, text: () =
 /** `palette` in the registry, duplicated to keep the registry out of this chunk. On a Mac, Control+K deletes to the end of the line. */
 function isPaletteKey(event: KeyboardEvent): boolean {
   const command = isMac ? event.metaKey && !event.ctrlKey : event.ctrlKey && !event.metaKey;
-  return command && shortcutKey(event).toLowerCase() === "k" && !event.shiftKey && !event.altKey;
+  return command && event.key.toLowerCase() === "k" && !event.shiftKey && !event.altKey;
 }
 
 /** `comment` in the registry. AltGr reports as Control+Alt and types characters on many keyboards. */

@@ -1,7 +1,6 @@
 /** The single keys of a proposal's page. They load with the frame, so that they keep their order with the keys that Rust handles. */
 import type { ReaderHandle } from "../../base/contract/contract.ts";
 import { PressQueue } from "./press-queue.ts";
-import { shortcutKey } from "../../base/keys/shortcut-key.ts";
 import { ownsKeys } from "../../base/keys/single-keys.ts";
 import { stepInText, textCommands } from "../../base/keys/text-commands.ts";
 
@@ -14,7 +13,7 @@ let shownText: ReaderHandle | null = null;
 
 /** Returns whether the key is one of these. `text` is the reader or editor on the page. */
 export function handleProposalKey(event: KeyboardEvent, text: ReaderHandle | null): boolean {
-  const key = shortcutKey(event);
+  const { key } = event;
   shownText = text;
   if (!document.querySelector("main.proposal")) return false;
   if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);

@@ -9,30 +9,13 @@ export type Anchors = ReadonlyMap<string, number>;
 
 const HAND_MADE = /<[a-z][a-z\d]*\s(?:[^<>]{0,200}?\s)?(?:id|name)\s*=\s*["']?([^"'\s<>]+)/gi;
 
-export interface NamedHeading {
-  /** The start of its line. */
-  at: number;
-  words: string;
-  /** Its explicit anchor. */
-  id: string | undefined;
-  /** Its anchor, before repeats are numbered. */
-  slug: string;
-}
-
-export function namedHeadings(text: string): NamedHeading[] {
-  return findHeadings(text).map(({ at, text: written }) => {
-    const end = text.indexOf("\n", at);
-    const id = HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0]
-      .trim()
-      .slice(2, -1)
-      .replaceAll("\\", "");
-    const words = decodeEntities(written);
-    return { at, words, id, slug: id ?? slug(words) };
-  });
-}
-
 /** Collects the anchors of a text's headings, also their former ones, and those that its HTML names. */
-export function anchorsIn(text: string, headings = namedHeadings(text)): Anchors {
+export function anchorsIn(text: string): Anchors {
+  const headings = findHeadings(text).map(({ at, text: words }) => {
+    const end = text.indexOf("\n", at);
+    const id = HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0];
+    return { at, words: decodeEntities(words), id: id?.trim().slice(2, -1).replaceAll("\\", "") };
+  });
   const anchorsBy = (rule: typeof slug): Map<string, number> => byAnchor(headings.map(({ at, words, id }) => [id ?? rule(words), at]));
   const anchors = anchorsBy(slug);
   for (const { 1: name, index } of text.matchAll(HAND_MADE)) if (!anchors.has(name!)) anchors.set(name!, index);

@@ -1,5 +1,4 @@
 /** Hover cards with the title and standing of referenced designs, in the reader, comments and the editor. */
-import { directionOf } from "../../base/text/script.ts";
 import type { DesignCard } from "../../base/contract/generated.ts";
 import { createEl } from "../../base/dom/dom.ts";
 import { HoverCard } from "../../base/dom/hover-card.ts";
@@ -65,7 +64,7 @@ function renderCard(name: string, card: DesignCard, place: HTMLElement): void {
   const { label, tone } = card.archived ? { label: elsewhere, tone: "" } : stageBadge(card.stage);
   const head = place.appendChild(createEl("p", "line"));
   head.append(createEl("span", "muted small", name), badge(label, tone));
-  place.append(Object.assign(createEl("p", "title", card.title), { dir: directionOf(card.title) ?? "" }));
+  place.append(createEl("p", "title", card.title));
   if (card.line && !card.moved_to) place.append(createEl("p", "", card.line));
   const proposal = proposalLabel(card);
   const facts = card.imported ? [byline(card.imported), importedYear(card.imported)] : [`Owner: ${card.owner.name}`];

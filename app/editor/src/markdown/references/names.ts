@@ -1,15 +1,10 @@
 /** How texts refer to designs and people. `crates/model/src/library/references.rs` has the same rules and explains them. */
 import type { ForeignDesign } from "../../base/contract/generated.ts";
-import { LATIN, OTHER_LETTER } from "../../base/text/script.ts";
 
 /** Matches a design name at the start of a text, unless it continues into a longer token. */
-const DESIGN = new RegExp(String.raw`^D-([1-9]\d{0,8})(?!-?${LATIN}|[/@][\p{L}\p{N}]|\.\d)`, "u");
+const DESIGN = /^D-([1-9]\d{0,8})(?![\p{L}\p{N}]|[-/@][\p{L}\p{N}]|\.\d)/u;
 /** Matches a preceding character that makes the name part of a longer token. */
-const BEFORE = new RegExp(String.raw`(?:${LATIN}|[/\\.@#]|(?<!${OTHER_LETTER})-)$`, "u");
-/** Matches where a typed `D-` or `@` opens its menu. For a pattern with the flag `u`. */
-export const NAME_START: string = String.raw`(?<=^|[\s([>*_]|(?!${LATIN})[^\0-\x7f]|${OTHER_LETTER}-)`;
-/** Matches the sign that begins a mention. After a Latin letter it begins an address, unless another script follows. */
-export const MENTION_SIGN: string = `(?:${NAME_START}|(?<=${LATIN})(?=.${OTHER_LETTER}))[@＠]`;
+const BEFORE = /[\p{L}\p{N}\-/\\.@#]$/u;
 /** The longest name plus its lookahead, in UTF-16 units. */
 export const MAX_NAME_LENGTH = 16;
 

@@ -17,8 +17,6 @@ export interface InlineNode extends TextRange {
 }
 
 const [OPEN, DOLLAR, ANGLE] = [91, 36, 60];
-/** A link's address and title end before the first link that begins this many UTF-16 units later. */
-const LOOKAHEAD = 200;
 /** What would show as source between two amounts. */
 const MARKUP = /[\\*~`[\n]|\]\(|<\/?[a-zA-Z]|(?<![\p{L}\p{N}])_/u;
 
@@ -26,9 +24,7 @@ const MARKUP = /[\\*~`[\n]|\]\(|<\/?[a-zA-Z]|(?<![\p{L}\p{N}])_/u;
 let defining: Text;
 
 function isLink(words: string, after: string): boolean {
-  // Reading on to the end for each link would take quadratic time.
-  const rest = (): string => after.slice(0, Math.max(0, after.indexOf("](", LOOKAHEAD)) || after.length);
-  const hasAddress = after.startsWith("(") && (markdown.parseInline(`[a]${rest()}`, 0)[0]?.to ?? 0) > "[a]".length;
+  const hasAddress = after.startsWith("(") && (markdown.parseInline(`[a]${after}`, 0)[0]?.to ?? 0) > "[a]".length;
   return hasAddress || isDefined(defining, labelAt(after) || words);
 }
 

@@ -1,8 +1,6 @@
 /** Code, strikethrough and bare addresses as the server reads them, which differs from Lezer. */
 import { Autolink, type InlineContext, type MarkdownConfig } from "@lezer/markdown";
 
-import { urlLength } from "./bare-url.ts";
-
 const [BACKTICK, TILDE] = [96, 126];
 /** How far behind an address the end of a link's words is looked for, in UTF-16 units. */
 const MAX_LINK_WORDS = 1_000;
@@ -41,11 +39,8 @@ function parseTildes(cx: InlineContext, next: number, pos: number): number {
 /** The server looks for addresses after it has read the escapes and links, so an address ends at a backslash or a link. */
 function parseAddress(cx: InlineContext, next: number, pos: number): number {
   const end = Autolink.parseInline![0]!.parse(cx, next, pos);
-  if (end < 0) return end;
-  const markup = cx.slice(pos, Math.min(cx.end, end + MAX_LINK_WORDS)).search(/\\|\[(?:[^[\]\\]|\\.)*\]\(/);
-  const found = cx.slice(pos, markup < 0 ? end : Math.min(end, pos + markup));
-  const cut = /[^ -~]/.test(found) ? urlLength(found) : found.length;
-  if (pos + cut === end) return end;
+  const cut = end < 0 ? -1 : cx.slice(pos, Math.min(cx.end, end + MAX_LINK_WORDS)).search(/\\|\[(?:[^[\]\\]|\\.)*\]\(/);
+  if (cut < 0 || pos + cut >= end) return end;
   (cx as unknown as { parts: unknown[] }).parts.pop();
   return cx.addElement(cx.elt("URL", pos, pos + cut));
 }

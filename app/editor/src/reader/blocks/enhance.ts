@@ -9,27 +9,19 @@ const PRELOAD_MARGIN = "600px";
 /** The limit for diagrams, and separately for other elements, rendered off screen. More would cost more than the few who print would gain. */
 export const MAX_IDLE_RENDERS = 50;
 
-/** Kept, because even a repeated `import()` ends only after the browser has printed. */
-let diagramCode: Promise<typeof import("./diagrams/diagrams.ts")> | undefined;
-let highlightingCode: Promise<typeof import("./code.ts")> | undefined;
-
-export interface Enhanced {
-  /** Renders all that is left, for printing. What has been loaded before is rendered before the next task. */
-  finish(): Promise<unknown>;
-  stop(): void;
-}
-
-/** Highlights code and renders diagrams and maths under `root`. Calls `changed` when that shifts the layout or replaces nodes. */
-export function enhance(root: HTMLElement, actions: DiagramActions, idleDelay?: number): Enhanced {
-  let [isStopped, diagrams] = [false, undefined as Enhanced | undefined];
-  const loading = root.querySelector(".mermaid-source, [data-parts]") && (diagramCode ??= whenLoaded(() => import("./diagrams/diagrams.ts")));
-  const drawing = loading?.then(({ drawDiagrams }) => isStopped || (diagrams = drawDiagrams(root, actions, idleDelay)));
-  const all = [...root.querySelectorAll<HTMLElement>('pre > code[class*="language-"]:not(.language-mermaid), .maths')];
-  const started = new Map<HTMLElement, Promise<void>>();
+/** Highlights code and renders diagrams and maths under `root`. Calls `changed` when that shifts the layout or replaces nodes. Returns a cleanup function. */
+export function enhance(root: HTMLElement, actions: DiagramActions): () => void {
+  const { changed } = actions;
+  let [isStopped, stopDiagrams] = [false, (): void => undefined];
+  if (root.querySelector(".mermaid-source, [data-parts]")) {
+    void whenLoaded(() => import("./diagrams/diagrams.ts")).then(({ drawDiagrams }) => {
+      if (!isStopped) stopDiagrams = drawDiagrams(root, actions);
+    });
+  }
+  const waiting = new Set(root.querySelectorAll<HTMLElement>('pre > code[class*="language-"]:not(.language-mermaid), .maths'));
   const enhanceOnce = (plain: HTMLElement) => {
     observer.unobserve(plain);
-    if (!started.has(plain)) started.set(plain, enhanceElement(plain, actions.changed));
-    return started.get(plain);
+    return waiting.delete(plain) && enhanceElement(plain, changed);
   };
   const observer = new IntersectionObserver(
     (entries) => {
@@ -37,35 +29,34 @@ export function enhance(root: HTMLElement, actions: DiagramActions, idleDelay?: 
     },
     { rootMargin: PRELOAD_MARGIN },
   );
-  for (const plain of all) observer.observe(plain);
-  const cancelIdle = runWhenIdle(all.slice(0, MAX_IDLE_RENDERS).map((element) => () => canGrowSafely(element) && enhanceOnce(element)), idleDelay);
-  return {
-    async finish() {
-      const pictures = [...root.querySelectorAll("img")].map((picture) => Object.assign(picture, { loading: "eager" }).decode());
-      const rest = [...pictures, ...all.map(enhanceOnce), drawing?.then(() => diagrams?.finish())];
-      fitToPaper(root);
-      await Promise.allSettled(rest);
-      // Laying out the new formulas asks for their fonts.
-      fitToPaper(root);
-      await document.fonts.ready;
-    },
-    stop() {
-      observer.disconnect();
-      cancelIdle();
-      isStopped = true;
-      diagrams?.stop();
-    },
+  for (const plain of waiting) observer.observe(plain);
+  const plain = [...waiting].slice(0, MAX_IDLE_RENDERS).map((element) => () => canGrowSafely(element) && enhanceOnce(element));
+  const cancelIdle = runWhenIdle(plain);
+  // Printing does not scroll. Code that is not loaded yet comes too late, but KaTeX is there after the first formula.
+  const onBeforePrint = () => {
+    waiting.forEach(enhanceOnce);
+    fitToPaper(root);
+    // Printed links show their URL, unless their text already is the URL.
+    for (const link of root.querySelectorAll("a[href]")) link.toggleAttribute("data-bare", link.textContent === link.getAttribute("href"));
+  };
+  addEventListener("beforeprint", onBeforePrint);
+  return () => {
+    observer.disconnect();
+    cancelIdle();
+    removeEventListener("beforeprint", onBeforePrint);
+    isStopped = true;
+    stopDiagrams();
   };
 }
 
 /** Whether the element can grow without shifting what is being read: it is further down, or the browser anchors scrolling. */
 export function canGrowSafely(element: HTMLElement): boolean {
-  return !element.isConnected || CSS.supports("overflow-anchor", "auto") || element.getBoundingClientRect().top > 0;
+  return CSS.supports("overflow-anchor", "auto") || element.getBoundingClientRect().top > 0;
 }
 
 async function enhanceElement(plain: HTMLElement, changed: () => void): Promise<void> {
   if (plain.matches(".maths")) return drawFormula(plain, changed);
-  highlightingCode ??= whenLoaded(() => import("./code.ts"));
-  await (await highlightingCode).highlightCode(plain);
+  const { highlightCode } = await whenLoaded(() => import("./code.ts"));
+  await highlightCode(plain);
   changed();
 }

@@ -1,11 +1,10 @@
-/** Tells `style/print.css` which tables and formulas are too wide to print, and which links need no URL after them. */
+/** Scales down tables and formulas that are too wide to print (`style/print.css`). */
 
 /** The text width on A4 in ems, less a little for borders, which do not shrink. */
 const PAGE_WIDTH_EM = 44;
 
 /** Sets the print scale of each wide element under `root`. */
 export function fitToPaper(root: HTMLElement): void {
-  for (const link of root.querySelectorAll("a[href]")) link.toggleAttribute("data-bare", link.textContent === link.getAttribute("href"));
   const wide = [...root.querySelectorAll<HTMLElement>(".table:not(.front-matter), .maths.display")];
   // Batched, so that the page is laid out twice in total rather than twice per element.
   for (const { style } of wide) Object.assign(style, { inlineSize: "min-content", maxInlineSize: "none" });

@@ -29,9 +29,9 @@ export interface ConnectionOptions {
   onUpdate: (update: Uint8Array) => void;
   /** Called with the changes that are now on the server's disk. */
   onCommitted: (ids: string[]) => void;
-  /** Called with a report of a move. */
+  /** Called with a colleague's report of a move. */
   onMove: (report: Uint8Array) => void;
-  /** Returns the reports of moves that the server has not confirmed. */
+  /** Returns the reports of moves among the unacknowledged changes. */
   unsentMoves: () => readonly Uint8Array[];
   /** Called when anything that affects the status changes. */
   onChange: () => void;

@@ -9,7 +9,7 @@ import { type Char, charOf, type Chars, charsFrom, type Clocks, idOf, isNewer, r
 import type { Lineage } from "./lineage.ts";
 import type { OwnText } from "./own-text.ts";
 import type { Move, Piece } from "./report.ts";
-import { editedBy, isRecent, type Trace, type Traces, WATCH_MS, wordsOf } from "./traces.ts";
+import { editedBy, hash, type Trace, type Traces, wordsOf } from "./traces.ts";
 
 /** What the user did, and how the text reads after a colleague's change that did not know of it. */
 export interface Doubt {
@@ -20,23 +20,21 @@ export interface Doubt {
 
 /** What arrives in smaller parts is being typed. In UTF-16 units. */
 const MIN_PASTED = 3;
-/** A deleted item can claim any length, and a check looks at each of its characters. */
-const MAX_MOVED_ON = 100_000;
+/** Later than this after a crossing, words are parted from their neighbours on purpose. */
+const WATCH_MS = 30_000;
+
+const isRecent = ({ savedAt = Date.now() }: Trace): boolean => Date.now() - savedAt < WATCH_MS;
 
 const isFresh = (time = -Infinity): boolean => Date.now() - time < WATCH_MS;
 
 interface PastedLine {
   line: string;
-  words: Set<string>;
+  hashes: Set<number>;
 }
 
 export class Doubts {
-  /** What an earlier page had. That text arrives again, and is no news. */
+  /** What the page had before a reload. That text arrives again, and is no news. */
   seen: Clocks = new Map();
-  /** Whether the page has an earlier page's edits, but not yet the reports that tell what has become of them. */
-  awaitsReports = false;
-  /** What was found while no editor could show it. */
-  unshown: Doubt[] = [];
   /** What colleagues have inserted at a stroke since the last check. */
   #pasted: [first: Char, length: number][] = [];
   /** When a colleague last moved text, or edited beside an edit of the user's, in ms. */
@@ -51,14 +49,11 @@ export class Doubts {
 
   /** Whether `check` has anything to look at. */
   get isDue(): boolean {
-    return !this.awaitsReports && (this.#pasted.length > 0 || isFresh(this.#crossedAt));
+    return this.#pasted.length > 0 || isFresh(this.#crossedAt);
   }
 
-  notePasted({ id, length, origin, rightOrigin, deleted }: Y.Item, hasDeleted: boolean): void {
-    if (this.traces.all.length === 0 || !isNewer(charOf(id) + length - 1, this.seen)) return;
-    // Text that arrives deleted may have been moved on, by a move that has a report.
-    if (deleted && MIN_PASTED <= length && length <= MAX_MOVED_ON) this.#pasted.push([charOf(id), length]);
-    if (deleted) return;
+  notePasted({ id, length, origin, rightOrigin }: Y.Item, hasDeleted: boolean): void {
+    if (!isNewer(charOf(id) + length - 1, this.seen)) return;
     const [before] = this.chars.shownBeyond({ char: charOf(id), side: -1 }, 1);
     // Yjs puts a key behind deleted letters, so a colleague's simultaneous letters can land inside the user's word.
     const isInside = ({ isDeletion, runs }: Trace): boolean =>
@@ -69,7 +64,7 @@ export class Doubts {
     if (split && !hasSeenRest) split.crossedAt = this.#crossedAt = Date.now();
     // Whoever writes beside the user's moved text has seen that move.
     const isInformed = [origin, rightOrigin].some((end) => end && this.own.has(charOf(end)) && this.lineage.pieceOf(charOf(end)));
-    if (length < MIN_PASTED || (isInformed && !hasDeleted)) return;
+    if (length < MIN_PASTED || this.traces.all.length === 0 || (isInformed && !hasDeleted)) return;
     this.#pasted.push([charOf(id), length]);
   }
 
@@ -113,7 +108,7 @@ export class Doubts {
     const { chars, lineage } = this;
     const fresh = this.#pasted.splice(0).flatMap((run) => charsFrom(...run).filter((char) => !lineage.pieceOf(char)));
     const lines = runsOf(this.traces.shownHomes(fresh)).flatMap((run) => chars.read(charsFrom(...run)).split("\n"));
-    const pasted = lines.map((line) => ({ line, words: new Set(wordsOf(line)) }));
+    const pasted = lines.map((line) => ({ line, hashes: new Set(wordsOf(line).map(hash)) }));
     const audit = isFresh(this.#crossedAt) ? new Audit(chars, lineage, this.own, this.traces) : null;
     const doubts = this.traces.all.flatMap(
       (trace) => this.#copiedOver(trace, pasted) ?? audit?.check(trace, isFresh(trace.crossedAt)) ?? [],
@@ -124,15 +119,13 @@ export class Doubts {
   /** The text around the edit is gone, and a colleague has inserted its words elsewhere without a report. */
   #copiedOver(trace: Trace, pasted: readonly PastedLine[]): Doubt | null {
     if (pasted.length === 0) return null;
-    const count = (words: readonly string[], among: Set<string>): number => new Set(words.filter((each) => among.has(each))).size;
-    const deleted = wordsOf(trace.deleted);
+    const count = (hashes: readonly number[], among: Set<number>): number => new Set(hashes.filter((each) => among.has(each))).size;
     const hasLostPlace = [trace.left[0], trace.right[0]].some((char) => char !== undefined && this.traces.shownHomes([char]).length === 0);
-    const found = pasted.filter(({ line, words }) => {
-      const [back, around] = [count(deleted, words), count(trace.around, words)];
-      const isMostOfIt = (back + around) * 2 > words.size;
-      const isBack = back > 0 || (hasLostPlace && trace.contexts.some((context) => line.includes(context)));
+    const found = pasted.filter(({ hashes }) => {
+      const [words, around] = [count(trace.words, hashes), count(trace.around, hashes)];
+      const isMostOfIt = (words + around) * 2 > hashes.size;
       return trace.isDeletion
-        ? isBack && ((isMostOfIt && isRecent(trace)) || (hasLostPlace && around > 0))
+        ? words > 0 && ((isMostOfIt && isRecent(trace)) || (hasLostPlace && around > 0))
         : hasLostPlace && around > (isMostOfIt ? 0 : 1);
     });
     if (found.length === 0) return null;
@@ -141,8 +134,10 @@ export class Doubts {
     // Once the user's copy is gone, the colleague's text is the only one.
     const isMoved = !edited.some((char) => this.own.isDeleted(char));
     if (isMoved && this.traces.shownHomes(edited).length === 0) return null;
-    const own = trace.deleted.trim();
-    return own === "" ? null : { did: isMoved ? "moved" : "deleted", own, theirs };
+    const own = wordsOf(theirs)
+      .filter((word) => trace.words.includes(hash(word)))
+      .join(" ");
+    return { did: isMoved ? "moved" : "deleted", own, theirs };
   }
 
   #wrote(shown: readonly Char[], theirs: string): Doubt | null {

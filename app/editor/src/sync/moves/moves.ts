@@ -80,13 +80,7 @@ export class Moves {
 
   /** Tells the writer of edits that a move may have harmed. Call it again and again while `doubts.isDue`. */
   checkDoubts(): void {
-    if (this.doubts.isDue) for (const doubt of this.doubts.check()) this.events?.doubt(doubt);
-  }
-
-  /** Like `checkDoubts`, for a page that cannot wait. A fault counts once it has lasted from one check to the next. */
-  checkDoubtsNow(): void {
-    this.checkDoubts();
-    this.checkDoubts();
+    for (const doubt of this.doubts.check()) this.events?.doubt(doubt);
   }
 
   /** Returns the offsets that a passage has been moved to in one piece, or null. Its ends are encoded relative positions. */
@@ -125,17 +119,14 @@ export class Moves {
     own.setDeleted(deleted, false);
     const arrival = arrive(chars, this.lineage, move);
     own.setDeleted(deleted, true);
-    // A later page hears earlier reports again, before those of its user's later moves.
+    if (own.clients.size + own.deletions.entries.length === 0 || move.pieces.some(({ copy }) => own.has(copy) && !arrival.twins.length))
+      return;
+    this.doubts.noteMove(move);
+    // A reloaded page hears earlier reports again, before those of its user's later moves.
     const isReplayed = move.pieces.every(({ copy }) => !isNewer(copy, this.doubts.seen));
-    const isOwn = move.pieces.some(({ copy }) => own.has(copy));
-    // A page that was killed may have stored a cut or a deletion, and not the paste or the Undo after it.
-    if (isOwn && !isReplayed) for (const { source } of move.pieces) own.setDeleted(source, false);
-    if (own.clients.size + own.deletions.entries.length === 0 || (isOwn && arrival.twins.length === 0)) return;
-    if (!isReplayed) this.doubts.noteMove(move);
     const repairs = this.#repairer.plan(move, arrival, isReplayed);
     const overruled = this.#overruled(arrival);
     if (this.events?.mayWrite() === false) {
-      if (isReplayed) return;
       const revived = repairs.unwanted.filter((char) => own.isDeleted(char));
       for (const { letters, spot } of repairs.stranded) this.#doubt("wrote", letters, [spot.char]);
       this.#doubt("deleted", revived, revived);
@@ -206,7 +197,7 @@ export class Moves {
       if (isUsers) this.traces.noteWritten(charOf(item.id), item.length, { isAtLostCaret: caret !== null, continues });
       if (isUsers && this.intent === "filler") for (const char of charsOf(item)) this.own.fillers.set(char, "row");
       if (isUsers && this.intent === "frame") this.own.anchors.set(charOf(item.id), item.length, null);
-      if (!tr.local) this.doubts.notePasted(item, tr.deleteSet.clients.size > 0);
+      if (!tr.local && !item.deleted) this.doubts.notePasted(item, tr.deleteSet.clients.size > 0);
     }
     if (!tr.local && tr.deleteSet.clients.size > 0) this.doubts.noteDeleted(tr);
     if (!isUsers) return;

@@ -1,4 +1,4 @@
-/** What the user has written and deleted on this device, which a colleague's move may not have known of. */
+/** What the user has written and deleted in this tab, which a colleague's move may not have known of. */
 import type * as Y from "yjs";
 
 import { CharMap } from "./char-map.ts";
@@ -11,8 +11,6 @@ export class OwnText {
   readonly clients = new Set<number>();
   /** The spot that written text belongs at. A key that continues the user's typing has no entry. */
   readonly anchors = new CharMap<Spot | null>();
-  /** For an earlier page's client, the clock from which its places are not known. */
-  readonly unplaced = new Map<number, number>();
   /** Whether the user wants a family gone, by its root. */
   readonly deletions = new CharMap<boolean>();
   /** Signs that only give the user's letters a row or a cell. They are dropped when a move brings one. */
@@ -37,9 +35,7 @@ export class OwnText {
 
   anchorOf(char: Char): Spot | null {
     const anchor = this.anchors.get(char);
-    if (anchor !== undefined) return anchor;
-    const { client, clock } = idOf(char);
-    return clock >= (this.unplaced.get(client) ?? Infinity) ? null : { char: char - 1, side: 1 };
+    return anchor === undefined ? { char: char - 1, side: 1 } : anchor;
   }
 
   /** Notes a new item. `caret` is where the caret stood before a colleague deleted the text around it. */

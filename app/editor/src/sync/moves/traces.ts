@@ -1,4 +1,4 @@
-/** The user's latest edits, each with the words around it. */
+/** The user's latest edits, each with the words around it. Words are kept as hashes, because the traces outlive a reload. */
 import { type Char, type Chars, charsFrom, isNewer, runsOf, type Spot, textOf } from "./chars.ts";
 import type { Lineage } from "./lineage.ts";
 import type { OwnText } from "./own-text.ts";
@@ -17,11 +17,9 @@ export interface Trace {
   /** The nearest letter of each of the nearest words on its line, nearest first. */
   left: Char[];
   right: Char[];
-  /** Those words. */
-  around: string[];
-  deleted: string;
-  /** The deleted text with the letters before it, and with those after it. They identify a deleted sign or a part of a word. */
-  contexts: string[];
+  around: number[];
+  /** The deleted words. */
+  words: number[];
   /** When the server had it, in ms. */
   savedAt?: number;
   /** When a move last crossed it, in ms. */
@@ -37,18 +35,16 @@ const MAX_NEIGHBOURS = 4;
 /** In UTF-16 units. */
 const MAX_DELETED = 5_000;
 const CONTEXT = 60;
-const NEAR = 4;
 export const MAX_LINE = 5_000;
-/** Later than this after a crossing, words are parted from their neighbours on purpose. */
-export const WATCH_MS = 30_000;
-
-/** Whether the server has had an edit only for a short time, or not at all. */
-export const isRecent = ({ savedAt = Date.now() }: Trace): boolean => Date.now() - savedAt < WATCH_MS;
 
 /** Scripts without spaces count each sign as a word. */
 const WORD = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|[\p{L}\p{N}]+/gu;
 
 export const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
+
+/** FNV-1a. */
+export const hash = (word: string): number =>
+  [...word].reduce((sum, letter) => Math.imul(sum ^ letter.codePointAt(0)!, 0x01000193), 0x811c9dc5);
 
 export const editedBy = ({ runs }: Trace): Char[] => runs.flatMap((run) => charsFrom(...run));
 
@@ -56,6 +52,8 @@ type Surroundings = Pick<Trace, "left" | "right" | "around">;
 
 export class Traces {
   all: Trace[] = [];
+  /** What the last trace has deleted, while further keys may add to that. */
+  #deleted = "";
   #lostCaret: Surroundings | null = null;
 
   constructor(
@@ -79,28 +77,23 @@ export class Traces {
     const isKey = length === 1 && !isAtLostCaret && chars.letter(first) !== "\n";
     const start = isKey ? chars.shownBeyond({ char: first, side: -1 }, CONTEXT, isOtherWord).reverse() : [];
     const surroundings = (isAtLostCaret && this.#lostCaret) || this.#surroundings(start[0] ?? first, first + length - 1);
-    this.#add({ isDeletion: false, runs: [...runsOf(start), [first, length]], deleted: "", contexts: [], ...surroundings });
+    this.#add({ isDeletion: false, runs: [...runsOf(start), [first, length]], words: [], ...surroundings });
   }
 
   noteDeleted(first: Char, text: string, isMove: boolean): void {
     const last = this.all.at(-1);
-    const earlier = last?.isDeletion && last.isMove === isMove && last.deleted.length < CONTEXT ? last.deleted : "";
-    const [start, length] = earlier === "" ? [NaN, 0] : last!.runs[0]!;
+    const [start, length] = last?.isDeletion && last.isMove === isMove && this.#deleted.length < CONTEXT ? last.runs[0]! : [NaN, 0];
     const side = start + length === first ? 1 : first + text.length === start ? -1 : 0;
-    const deleted = (side === 0 ? text : side > 0 ? earlier + text : text + earlier).slice(0, MAX_DELETED);
+    this.#deleted = (side === 0 ? text : side > 0 ? this.#deleted + text : text + this.#deleted).slice(0, MAX_DELETED);
     if (side !== 0) this.all.pop();
     const run: Run = [side > 0 ? start : first, side === 0 ? text.length : length + text.length];
-    const before = this.chars.read(this.line({ char: first, side: -1 }, NEAR).reverse());
-    const after = this.chars.read(this.line({ char: first + text.length - 1, side: 1 }, NEAR));
-    const contexts = deleted.length < CONTEXT ? [before + deleted, deleted + after].filter((context) => context !== deleted) : [];
-    this.#add({ isDeletion: true, isMove, runs: [run], deleted, contexts, ...this.#surroundings(first, first + text.length - 1) });
-  }
-
-  /** Takes over the traces of earlier pages. A page that has had this page's traces has told the user more about them. */
-  addEarlier(earlier: readonly Trace[]): void {
-    const keyOf = ({ isDeletion, runs }: Trace): string => `${isDeletion} ${runs[0]![0]}`;
-    const known = new Set(earlier.map(keyOf));
-    this.all = [...earlier, ...this.all.filter((trace) => !known.has(keyOf(trace)))].slice(-MAX_TRACES);
+    this.#add({
+      isDeletion: true,
+      isMove,
+      runs: [run],
+      words: wordsOf(this.#deleted).map(hash),
+      ...this.#surroundings(first, first + text.length - 1),
+    });
   }
 
   /** The user has moved words out of their line, which parts them from their neighbours on purpose. */
@@ -168,7 +161,7 @@ export class Traces {
     return {
       left: leftWords.map(({ index, 0: word }) => before[before.length - index - word.length]!),
       right: rightWords.map(({ index }) => after[index]!),
-      around: [...leftWords, ...rightWords].map(([word]) => word),
+      around: [...leftWords, ...rightWords].map(([word]) => hash(word)),
     };
   }
 

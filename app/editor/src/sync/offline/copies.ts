@@ -63,7 +63,7 @@ export async function removeOtherAccounts(account: string | null): Promise<void>
 }
 
 async function deleteSynced(store: OfflineStore): Promise<void> {
-  for (const proposal of await store.storedProposals()) await store.removeIfSynced(proposal);
+  for (const { proposal } of await store.labels()) await store.removeIfSynced(proposal);
 }
 
 /** Lists the proposals whose copies belong to none of the teams with these slugs. */

@@ -2,7 +2,6 @@
 import * as Y from "yjs";
 
 import type { CopyLabel, Mode } from "../../base/contract/contract.ts";
-import { claimMemories, THIS_TAB } from "./move-memories.ts";
 import { COMPACT_AT, OfflineStore, type StoredCopy, type LabelUpdate, type UnsentRow } from "./store.ts";
 
 /** Server updates can wait, because losing them only costs a download. */
@@ -21,8 +20,6 @@ export interface CopyOptions {
   synced: () => boolean;
   /** Called after each write of a local change, successful or not. */
   onWritten?: () => void;
-  /** Called with what earlier pages remember of their edits, before the stored text is applied. */
-  onMemories?: (memories: string[]) => void;
 }
 
 /** If storage is unavailable or not allowed, it stores nothing and `available` is false. */
@@ -36,8 +33,6 @@ export class OfflineCopy {
   #lastId = 0;
   #isRevoked = false;
   #hasChanges = false;
-  /** The tabs whose memories this page has taken over. Null once it must store no memory. */
-  #claimedTabs: string[] | null = [];
   /** The time of the last full sync, if not yet stored. */
   #syncedAt: number | null = null;
   readonly #labelUpdate: LabelUpdate = {};
@@ -76,9 +71,6 @@ export class OfflineCopy {
       }
       const stored = await store.labelAndLoad(this.#proposal, label, { mode, ...this.#labelUpdate });
       stored.written.catch(this.#onFailure);
-      const claimed = await claimMemories(this.#proposal, stored.memories, this.#doc);
-      this.#claimedTabs?.push(...claimed.map(({ tab }) => tab));
-      this.#options.onMemories?.(claimed.map(({ memory }) => memory));
       return this.#apply(stored);
     } catch {
       this.#onFailure();
@@ -132,12 +124,6 @@ export class OfflineCopy {
     await store.addUnsent(row).then((exists) => (this.#isUsable &&= exists), this.#onFailure);
     this.pendingWrites -= 1;
     this.#options.onWritten?.();
-  }
-
-  /** Stores what this page remembers of its edits. */
-  storeMemory(memory: string): void {
-    if (!this.#isUsable || this.#isRevoked || !this.#claimedTabs) return;
-    this.#store?.putMemory({ proposal: this.#proposal, tab: THIS_TAB, memory }, this.#claimedTabs.splice(0)).catch(this.#onFailure);
   }
 
   isFromThisPage(id: string): boolean {
@@ -195,7 +181,6 @@ export class OfflineCopy {
   }
 
   async discard(ids: string[]): Promise<void> {
-    this.#claimedTabs = null;
     await this.#store?.discard(this.#proposal, ids);
   }
 

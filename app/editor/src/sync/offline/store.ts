@@ -7,8 +7,6 @@
 import type { CopyLabel, Mode, SuggestedEdit } from "../../base/contract/contract.ts";
 import { Database } from "./database.ts";
 import { persistOnce } from "./persistence.ts";
-import { lastRemoval, noteRemoval } from "./removals.ts";
-import { requestResult, transactionDone } from "./requests.ts";
 
 /** Update rows are merged at this count, before loading gets slow. */
 export const COMPACT_AT = 200;
@@ -17,9 +15,8 @@ const KNOWN = "known";
 const UNSENT = "unsent";
 const SUGGESTIONS = "suggestions";
 const LABELS = "labels";
-const MOVES = "moves";
-/** 1: `known` and `unsent`; 2: `suggestions` too; 3: `labels`; 4: `moves`. */
-const VERSION = 4;
+/** 1: `known` and `unsent`; 2: `suggestions` too; 3: `labels`. */
+const VERSION = 3;
 const BY_PROPOSAL = "proposal";
 /** Flushes to disk, for what may be the only copy. */
 const STRICT: IDBTransactionOptions = { durability: "strict" };
@@ -44,13 +41,6 @@ export interface SuggestionRow {
   id: string;
   /** Empty if the suggestion is withdrawn. */
   edits: SuggestedEdit[];
-}
-
-/** What one tab remembers of its edits, so that they can follow a colleague's move. */
-export interface MemoryRow {
-  proposal: string;
-  tab: string;
-  memory: string;
 }
 
 /** Identifies a copy and records its proposal's last known state. */
@@ -78,8 +68,6 @@ const signedOut = new Set<string>();
 
 export class OfflineStore {
   readonly #db: Database;
-  /** For each proposal, the last removal that its label is known to have outlasted. */
-  readonly #labelledSince = new Map<string, string>();
 
   /** Starts opening or creating the account's database. Every call rejects if storage is unavailable or the account has signed out. */
   constructor(account: string) {
@@ -113,11 +101,11 @@ export class OfflineStore {
    * Creates or updates a copy's label and returns its stored content. Both share one transaction, because each round trip is slow while a page loads.
    * `written` resolves when the label is on disk.
    */
-  async labelAndLoad(proposal: string, label: CopyLabel, seen: LabelUpdate & Pick<LabelRow, "mode">): Promise<StoredCopy & { memories: MemoryRow[]; written: Promise<void> }> {
+  async labelAndLoad(proposal: string, label: CopyLabel, seen: LabelUpdate & Pick<LabelRow, "mode">): Promise<StoredCopy & { written: Promise<void> }> {
     // Picks fields by name, because the argument may be a stored row with stale extra fields.
     const { team, teamName, design, number, title } = label;
     const row = { proposal, team, teamName, design, number, title, ...seen };
-    return this.#db.run([KNOWN, UNSENT, LABELS, MOVES], "readwrite", async (tx) => {
+    return this.#db.run([KNOWN, UNSENT, LABELS], "readwrite", async (tx) => {
       const written = transactionDone(tx);
       // The failure also rejects the read below, and then no caller receives this promise.
       written.then(persistOnce, () => undefined);
@@ -126,15 +114,13 @@ export class OfflineStore {
         changeLabel(tx, proposal, (before) => {
           // Content without a label predates labels: it is complete, but its sync time is unknown.
           const after = { threads: "[]", synced: count.result > 0 ? 0 : null, ...before, ...row };
-          this.#labelledSince.set(proposal, lastRemoval());
           resolve(after);
           return after;
         });
       });
-      const memories: IDBRequest<MemoryRow[]> = tx.objectStore(MOVES).index(BY_PROPOSAL).getAll(proposal);
       // Awaited first, because a failed transaction rejects this but never resolves `labelled`.
       const rows = await loadRows(tx, proposal);
-      return { ...rows, label: await labelled, memories: memories.result, written };
+      return { ...rows, label: await labelled, written };
     });
   }
 
@@ -157,23 +143,6 @@ export class OfflineStore {
       persistOnce();
       return label.result !== undefined;
     }, STRICT);
-  }
-
-  /** Stores a tab's memory in place of those that it has taken over, if the copy is labelled. */
-  async putMemory(row: MemoryRow, replacedTabs: readonly string[]): Promise<void> {
-    return this.#db.run([MOVES, LABELS], "readwrite", async (tx) => {
-      const removal = lastRemoval();
-      const write = (): void => {
-        for (const tab of replacedTabs) tx.objectStore(MOVES).delete([row.proposal, tab]);
-        tx.objectStore(MOVES).put(row);
-        tx.commit();
-        this.#labelledSince.set(row.proposal, removal);
-      };
-      // A closing page cannot wait for the label, so it is looked up only if it may be gone.
-      if (this.#labelledSince.get(row.proposal) === removal) write();
-      else changeLabel(tx, row.proposal, (label) => void (label && write()));
-      await transactionDone(tx);
-    });
   }
 
   /** Stores server updates if the copy is labelled. `synced` is set when they make it complete. */
@@ -224,13 +193,13 @@ export class OfflineStore {
 
   /** Removes a copy unless it has unacknowledged changes or suggestions. Returns whether it was removed. */
   async removeIfSynced(proposal: string): Promise<boolean> {
-    return this.#db.run([KNOWN, UNSENT, SUGGESTIONS, LABELS, MOVES], "readwrite", async (tx) => {
+    return this.#db.run([KNOWN, UNSENT, SUGGESTIONS, LABELS], "readwrite", async (tx) => {
       let gone = false;
       const [unsent, suggestions] = [UNSENT, SUGGESTIONS].map((name) => tx.objectStore(name).index(BY_PROPOSAL).count(proposal));
       // Requests complete in order, so both counts are ready.
       suggestions!.onsuccess = () => {
         gone = unsent!.result + suggestions!.result === 0;
-        if (gone) deleteCopy(tx, proposal);
+        if (gone) deleteRows(tx, KNOWN, proposal, () => tx.objectStore(LABELS).delete(proposal));
       };
       await transactionDone(tx);
       return gone;
@@ -239,20 +208,18 @@ export class OfflineStore {
 
   /** Removes a copy's text and label even if it has unacknowledged changes, which stay. */
   async revoke(proposal: string): Promise<void> {
-    return this.#db.run([KNOWN, LABELS, MOVES], "readwrite", async (tx) => {
-      deleteCopy(tx, proposal);
+    return this.#db.run([KNOWN, LABELS], "readwrite", async (tx) => {
+      deleteRows(tx, KNOWN, proposal, () => tx.objectStore(LABELS).delete(proposal));
       await transactionDone(tx);
     });
   }
 
   /** Lists the proposals that have a label or any text, since the earliest copies had no labels. */
   async storedProposals(): Promise<string[]> {
-    return this.#db.run([KNOWN, MOVES, LABELS], "readonly", async (tx) => {
+    return this.#db.run([KNOWN, LABELS], "readonly", async (tx) => {
       const found = new Set<IDBValidKey>();
-      for (const store of [KNOWN, MOVES]) {
-        const cursor = tx.objectStore(store).index(BY_PROPOSAL).openKeyCursor(null, "nextunique");
-        cursor.onsuccess = () => cursor.result && (found.add(cursor.result.key), cursor.result.continue());
-      }
+      const cursor = tx.objectStore(KNOWN).index(BY_PROPOSAL).openKeyCursor(null, "nextunique");
+      cursor.onsuccess = () => cursor.result && (found.add(cursor.result.key), cursor.result.continue());
       const labelled = tx.objectStore(LABELS).getAllKeys();
       await transactionDone(tx);
       return [...new Set([...found, ...labelled.result])].map(String);
@@ -269,10 +236,9 @@ export class OfflineStore {
     });
   }
 
-  /** Deletes unsent changes by id, because another tab may have added more, and the memories, which would make them again. */
+  /** Deletes unsent changes by id, because another tab may have added more. */
   async discard(proposal: string, ids: string[]): Promise<void> {
-    return this.#db.run([UNSENT, MOVES], "readwrite", async (tx) => {
-      deleteRows(tx, MOVES, proposal);
+    return this.#db.run(UNSENT, "readwrite", async (tx) => {
       for (const id of ids) tx.objectStore(UNSENT).delete([proposal, id]);
       await transactionDone(tx);
     }, STRICT);
@@ -364,7 +330,6 @@ async function connect(account: string, isReopen: boolean): Promise<IDBDatabase>
     }
     if (oldVersion < 2) db.createObjectStore(SUGGESTIONS, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
     if (oldVersion < 3) db.createObjectStore(LABELS, { keyPath: "proposal" });
-    if (oldVersion < 4) db.createObjectStore(MOVES, { keyPath: ["proposal", "tab"] }).createIndex(BY_PROPOSAL, "proposal");
   };
   return requestResult(request).catch((error: unknown) => {
     throw isMissing ? new Error("deleted") : error;
@@ -391,17 +356,25 @@ function changeLabel(tx: IDBTransaction, proposal: string, change: (before: Labe
   };
 }
 
-function deleteCopy(tx: IDBTransaction, proposal: string): void {
-  for (const store of [KNOWN, MOVES]) deleteRows(tx, store, proposal);
-  changeLabel(tx, proposal, (label) => void (label && noteRemoval()));
-  tx.objectStore(LABELS).delete(proposal);
-}
-
 /** Deletes a proposal's rows and then calls `then`. A row added any earlier would be deleted too. */
-function deleteRows(tx: IDBTransaction, store: string, proposal: string, then?: () => void): void {
+function deleteRows(tx: IDBTransaction, store: string, proposal: string, then: () => void): void {
   const request = tx.objectStore(store).index(BY_PROPOSAL).getAllKeys(proposal);
   request.onsuccess = () => {
     for (const key of request.result) tx.objectStore(store).delete(key);
-    then?.();
+    then();
   };
+}
+
+function requestResult<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error ?? new Error("IndexedDB refused"));
+  });
+}
+
+function transactionDone(tx: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    tx.oncomplete = () => resolve();
+    tx.onabort = () => reject(tx.error ?? new DOMException("IndexedDB gave up", "AbortError"));
+  });
 }

@@ -2,8 +2,6 @@ import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 
 import { runWhenIdle } from "../../../src/base/dom/idle.ts";
-import { trackTyping } from "../../../src/base/dom/typing.ts";
-import { page } from "../../support/fake-browser.ts";
 
 /** Advances the clock and lets promises settle. */
 async function pass(time: number): Promise<void> {
@@ -29,21 +27,5 @@ test("idle tasks start after a delay and run one at a time, despite failures, un
   stop();
   await pass(1_000);
   assert.deepEqual(done, [1, 2]);
-  mock.timers.reset();
-});
-
-test("idle tasks wait while somebody types", async (context) => {
-  mock.timers.enable({ apis: ["setTimeout"] });
-  let now = 0;
-  context.mock.method(performance, "now", () => now);
-  trackTyping();
-  const task = mock.fn();
-  runWhenIdle([task], 0);
-  page.dispatchEvent(new Event("keydown"));
-  for (let turn = 0; turn < 3; turn++) await pass(100);
-  assert.equal(task.mock.callCount(), 0);
-  now = 1_000;
-  await pass(100);
-  assert.equal(task.mock.callCount(), 1);
   mock.timers.reset();
 });

@@ -27,9 +27,9 @@ test("a passage is attributed to the clients that inserted it, ignoring deleted 
   sync();
   assert.equal(ann.toString(), "ry single payment is written twice.");
   for (const text of [ann, bo]) {
-    assert.deepEqual(contributionsIn(text, 3, 10), [{ client: 2, clock: 0, units: 7 }]);
-    assert.deepEqual(contributionsIn(text, 0, 4), [{ client: 1, clock: 3, units: 3 }, { client: 2, clock: 0, units: 1 }]);
-    assert.deepEqual(contributionsIn(text, 0, text.length), [{ client: 1, clock: 3, units: 28 }, { client: 2, clock: 0, units: 7 }]);
+    assert.deepEqual(contributionsIn(text, 3, 10), [{ client: 2, units: 7 }]);
+    assert.deepEqual(contributionsIn(text, 0, 4), [{ client: 1, units: 3 }, { client: 2, units: 1 }]);
+    assert.deepEqual(contributionsIn(text, 0, text.length), [{ client: 1, units: 28 }, { client: 2, units: 7 }]);
     assert.deepEqual(contributionsIn(text, 5, 5), []);
   }
 });
@@ -37,7 +37,7 @@ test("a passage is attributed to the clients that inserted it, ignoring deleted 
 test("contributions are counted in UTF-16 units", () => {
   const { ann } = two();
   ann.insert(0, "🙂🙂");
-  assert.deepEqual(contributionsIn(ann, 0, 2), [{ client: 1, clock: 0, units: 2 }]);
+  assert.deepEqual(contributionsIn(ann, 0, 2), [{ client: 1, units: 2 }]);
 });
 
 test("the request sends the passage's clients and throws on a bad response", async (t) => {
@@ -47,7 +47,7 @@ test("the request sends the passage's clients and throws on a bad response", asy
       asked = [path, JSON.parse(String(init?.body)), init?.signal instanceof AbortSignal];
       return Promise.resolve(new Response(JSON.stringify(body), { status }));
     });
-  const passage = [{ client: 7, clock: 0, units: 3 }];
+  const passage = [{ client: 7, units: 3 }];
   response(200, []);
   assert.deepEqual(await fetchAuthors("p", passage), []);
   assert.deepEqual(asked, ["/rpc/timeline/who_wrote", { proposal: "p", passage }, true]);
@@ -62,7 +62,6 @@ test("labels name every author, and shares never round to 0 or 100", () => {
     ({ who: name === null ? null : { id: "a", name }, how, units, since: null });
   assert.equal(authorName(part("wrote", "Ann")), "Ann");
   assert.equal(authorName(part("accepted", null)), "The accepted text");
-  assert.equal(authorName(part("moved", "Bo")), "Moved here by Bo");
   assert.match(describeOrigin(part({ suggested: { id: "b", name: "Bo" } }, "Ann")), /suggestion by Bo/);
   assert.match(describeOrigin(part("put_back", "Ann")), /earlier text/);
   assert.deepEqual(formatShares([part("wrote", "Ann", 5)]), ["all of it"]);

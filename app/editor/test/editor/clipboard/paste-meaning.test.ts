@@ -38,21 +38,6 @@ const CASES: [html: string, markdown: string][] = [
       `<td>10${span("vertical-align:super", "3")}</td></tr><tr style='display:none'><td>c</td><td>d</td><td>e</td></tr></table>`,
     "| ~~a~~ |  | 10<sup>3</sup> |\n| --- | --- | --- |",
   ],
-  ["<math><msup><mn>10</mn><mn>6</mn></msup></math>", "$10^{6}$"],
-  [
-    '<math display="block"><mfrac><msqrt><mi>a</mi></msqrt><mtext>5 $</mtext></mfrac><munder><mo>∑</mo><mi>i</mi></munder><mi>log</mi></math>',
-    "$$\n\\frac{\\sqrt{a}}{\\text{5 \\$}}∑_{i}\\operatorname{log}\n$$",
-  ],
-  ['<span data-notion-inline-equation="\\lambda"><span class="katex">λ</span></span>5', "$\\lambda$ 5"],
-  [
-    `<span class="mwe-math-element">${span("display:none", '<math><annotation encoding="application/x-tex">x^2</annotation></math>')}<img alt="x"></span>`,
-    "$x^2$",
-  ],
-  ['<b>Run</b> cp "$src" "$dst" :100:', '**Run** cp "\\$src" "$dst" :100\\:'],
-  ['<b>Press</b> <button>Deploy</button> <svg><title>a</title><text>Web</text></svg> <input value="b">', "**Press** Deploy Web b"],
-  ["<i>a</i><pre>b <code>c</code> d</pre><details><summary>e</summary>f</details>", "*a*\n\n```\nb c d\n```\n\ne\n\nf"],
-  [`<i>a</i> ${span("white-space:pre-wrap", "b|c\n-|-")}`, "*a* b|c  \n\\-|-"],
-  ["<b>Note:</b><i>this</i> <b>a</b><i>(b)</i>", "**Note**:*this* **a**(b)"],
   ['<ol><li value="4">a</li><li>b</li></ol>', "4. a\n5. b"],
   [wordItem("2.1.", "a") + wordItem("b)", "c"), "- 2.1. a\n- b) c"],
 ];
@@ -63,15 +48,6 @@ test("pasted text means what its source showed", () => {
     pasted,
     CASES.map(([, markdown]) => markdown),
   );
-});
-
-test("a formula without a source is named", () => {
-  const warnings: string[] = [];
-  assert.equal(
-    htmlToMarkdown('<span class="katex">ab</span>', (warning) => warnings.push(warning)),
-    "ab",
-  );
-  assert.match(warnings.join(), /^A formula came without its source/);
 });
 
 test("no rule takes away text that was shown", () => {

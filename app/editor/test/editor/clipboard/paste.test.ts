@@ -123,7 +123,7 @@ test("tasks are recognised from every source", () => {
 });
 
 test("tables keep their columns, and a single cell becomes text", () => {
-  assert.equal(pasted("<table><tr><td>=A1*2</td></tr></table>"), "=A1*2");
+  assert.equal(pasted("<table><tr><td>=A1*2</td></tr></table>"), "=A1\\*2");
   const merged = "<table><tr><td colspan=2>a</td><td rowspan=2>b</td></tr><tr><td>-1</td><td>snake_case</td></tr><tr><td>2</td><td></td><td>c|d</td></tr></table>";
   assert.equal(pasted(merged), "| a |  | b |\n| --- | --- | --- |\n| -1 | snake_case |  |\n| 2 |  | c\\|d |");
   const frame = "<table><tr><td><p>x</p><table><tr><th><b>a</b></th><th>b</th></tr><tr><td>c<br>d</td><td><ul><li>e</li><li>f</li></ul></td></tr></table></td></tr></table>";

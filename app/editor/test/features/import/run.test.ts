@@ -6,7 +6,7 @@ import type { Row } from "../../../src/features/import/rows.ts";
 import { Importer } from "../../../src/features/import/run.ts";
 import { entriesOf, quietWork, rowOf } from "../../support/archive-fixture.ts";
 
-type Params = { path?: string; number?: number; files?: unknown[]; paths?: string[] };
+type Params = { path?: string; number?: number; files?: unknown[] };
 
 const PICTURES = { "a.png": { path: "a.png", hash: "aa" } };
 const ignore = (): void => undefined;
@@ -108,20 +108,6 @@ test("texts are described about 2 MB at a time", async (context) => {
     quietWork(),
   );
   assert.deepEqual(sizes, [2, 1, 1]);
-});
-
-test("a converted page is not converted again as another program's Markdown", async (context) => {
-  const asked: unknown[] = [];
-  serve(context, (call, { files, paths }) => {
-    if (files) asked.push([files.length, paths]);
-    return call === "plan" && Response.json({ rows: [] });
-  });
-  const [note, page] = entriesOf({ "1.md": "==a==", "2.md": "==b==" });
-  await planArchive({ entries: [note!, { ...page!, origin: "2.docx" }], leftOut: [] }, quietWork());
-  assert.deepEqual(asked, [
-    [1, ["1.md", "2.md"]],
-    [1, []],
-  ]);
 });
 
 test("a file that the plan does not mention is listed with a reason, unless a text shows it", async (context) => {

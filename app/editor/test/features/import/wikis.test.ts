@@ -49,7 +49,7 @@ test("Confluence's placeholders go, and its emoticons become signs or are named"
     'class="emoticon emoticon-blue-star" data-emoji-fallback=":ourlogo:"',
   ].map((attributes) => `<img ${attributes} src="images/icons/emoticons/a.png">`);
   const { text, warnings } = (await convert({ "a.html": confluence("A", `<p>${issue} ${icons.join(" ")}</p>`) })).get("a.md")!;
-  assert.equal(text, "# A\n\n[FL-3](https://example.org/FL-3) ❌ 🚚 ✅ :ourlogo\\:\n");
+  assert.equal(text, "# A\n\n[FL-3](https://example.org/FL-3) ❌ 🚚 ✅ :ourlogo:\n");
   assert.deepEqual(warnings, ["The emoticon :ourlogo: is written as its name."]);
 });
 

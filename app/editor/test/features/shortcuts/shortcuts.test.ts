@@ -11,7 +11,6 @@ import { formatKeys } from "../../../src/markdown/formatting/formatting.ts";
 import { toKeycaps, formatShortcut } from "../../../src/base/keys/keycaps.ts";
 import { BUTTON_KEYS } from "../../../src/features/shortcuts/proposal-keys.ts";
 import { SCOPES, SHORTCUTS, type Shortcut } from "../../../src/base/keys/registry.ts";
-import { shortcutKey } from "../../../src/base/keys/shortcut-key.ts";
 import { KeySequence } from "../../../src/features/shortcuts/sequence.ts";
 import { tableKeys } from "../../../src/editor/table/keys.ts";
 
@@ -80,13 +79,4 @@ test("key sequences match unless the gap is too long", () => {
   assert.deepEqual(press(["g", 10_000], ["g", 10_100], ["d", 10_200]), [true, true, true]);
   assert.deepEqual(press(["g", 20_000], ["x", 20_100], ["j", 20_200]), [true, false, true]);
   assert.deepEqual(handled, ["g i", "g d", "j"]);
-});
-
-test("a key counts by its place only if it types a letter of another script", () => {
-  const pressed = (key: string, code: string, shiftKey = false): string => shortcutKey({ key, code, shiftKey });
-  for (const key of ["с", "ψ", "ב", "ؤ", "แ", "ㅊ"]) assert.equal(pressed(key, "KeyC"), "c", key);
-  assert.deepEqual([pressed("С", "KeyC", true), pressed("х", "BracketLeft"), pressed("ि", "KeyF"), pressed("؟", "Slash", true)], ["C", "[", "f", "?"]);
-  // Dvorak, AZERTY, German and Turkish.
-  for (const [key, code] of [["j", "KeyC"], [",", "KeyM"], ["§", "Slash"], ["ü", "BracketLeft"], ["µ", "KeyM"], ["ı", "KeyI"], ["Dead", "BracketLeft"]] as const)
-    assert.equal(pressed(key, code), key);
 });

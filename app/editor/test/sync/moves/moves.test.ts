@@ -2,8 +2,33 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { after, cut, edit, EDITED, erase, expectText, OTHER, paste, rangeOf, SECTION, team } from "../../support/moving.ts";
-import { type Replica, settle } from "../../support/replica.ts";
+import { relay, Replica, settle } from "../../support/replica.ts";
+
+const SECTION = "## Launch\n\nWe will not ship on Friday.\n\n";
+const OTHER = "## Risks\n\nNone.\n\n";
+const EDITED = "## Launch\n\nWe will ship on Friday at noon.\n\n";
+
+async function team(text = `${SECTION}${OTHER}End.`, reports = true): Promise<[Replica, Replica, Replica]> {
+  const connect = relay(text);
+  const people: [Replica, Replica, Replica] = [new Replica(2, connect, reports), new Replica(3, connect), new Replica(4, connect)];
+  await settle(...people);
+  return people;
+}
+
+const rangeOf = ({ text }: Replica, words: string): [number, number] => [text.indexOf(words), text.indexOf(words) + words.length];
+const erase = (person: Replica, words: string): Replica => person.begin().delete(...rangeOf(person, words));
+const after = (person: Replica, words: string): Replica => person.begin().select(rangeOf(person, words)[1]);
+const cut = (person: Replica): Replica => person.cut(0, person.text.indexOf(OTHER));
+const paste = (person: Replica): Replica => after(person, OTHER).paste();
+const edit = (person: Replica): Replica => after(erase(person, "not "), "Friday").type(" at noon");
+
+async function expectText(people: Replica[], expected: string): Promise<void> {
+  await settle(...people);
+  assert.deepEqual(
+    people.map(({ text }) => text),
+    people.map(() => expected),
+  );
+}
 
 test("a deletion and typing follow a section that is cut and pasted, and whoever watches writes nothing", async () => {
   const [ann, bo, cy] = await team();

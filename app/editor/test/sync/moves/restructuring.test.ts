@@ -9,17 +9,13 @@ const FIRST_SEED = Number(process.env["SEED"] ?? 1);
 const RUNS = Number(process.env["SESSIONS"] ?? 100);
 
 for (const isRough of [false, true]) {
-  test(`every word stands once and beside its neighbours, ${isRough ? "with offline spells and closed tabs" : "on lagging sockets"}`, async (context) => {
+  test(`every word stands once and beside its neighbours, ${isRough ? "with offline spells and reloads" : "on lagging sockets"}`, async (context) => {
     let [crossings, notices] = [0, 0];
     const failed: string[] = [];
     for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
       const connect = relay(FIRST_TEXT);
       const people = [2, 3, 4].map((client) => new Replica(client, connect));
-      const outcome = await restructure(people, seed, {
-        isRough,
-        ...(isRough && { interrupt: () => Promise.resolve() }),
-        ...(RUNS === 1 && { log: console.log }),
-      });
+      const outcome = await restructure(people, seed, { isRough, ...(RUNS === 1 && { log: console.log }) });
       if (outcome.faults.length > 0) failed.push(`SEED=${seed}: ${outcome.faults.join("; ")}`);
       crossings += outcome.crossings;
       notices += outcome.notices;

@@ -73,7 +73,7 @@ pub(super) fn DesignActions(
             <ShareItem/>
             <a href=details data-noscroll=""><Icon name="info"/>"Details"</a>
             <button type="button" class="to-guide"><Icon name="list-checks"/>"Show the guide"</button>
-            <button type="button" class="to-print"><Icon name="file-text"/>"Print or save as PDF"</button>
+            <button type="button" on:click=move |_| drop(window().print())><Icon name="file-text"/>"Print or save as PDF"</button>
             {export}{lifecycle_items}{manage}
         </Menu>
         <CallError of=archive.value()/>

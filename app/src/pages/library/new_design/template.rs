@@ -8,7 +8,6 @@ use super::options::Options;
 use super::picker::TemplatePicker;
 use super::{NewDesignInput, open_when_created};
 use crate::components::{Call, Field, FormError, field_errors};
-use crate::editor;
 
 #[component]
 pub(super) fn TemplateForm(input: NewDesignInput) -> impl IntoView {
@@ -30,17 +29,11 @@ pub(super) fn TemplateForm(input: NewDesignInput) -> impl IntoView {
     });
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
-        editor::keep_early_input();
         submitted.set(Some(title.get_untracked()));
         if offered.error().is_some() {
             offered.refetch();
         }
     };
-    Effect::new(move || {
-        if matches!(create.value().get(), Some(Err(_))) || offered.error().is_some() {
-            editor::return_early_input();
-        }
-    });
     let problem = field_errors(move || create.value().get().or_else(|| offered.error().map(Err)), &["title"]);
     let fallback = Signal::derive(move || chosen.with(|chosen| chosen.as_ref()?.checklist));
     view! {

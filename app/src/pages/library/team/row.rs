@@ -3,9 +3,8 @@
 use leptos::prelude::*;
 use model::invisible::spell_out;
 use model::listing::{ListedRow, RowNote, When, Words};
-use model::script::dir_attribute;
 
-use crate::components::{Icon, Row, RowTime, StageBadge, author_mark, marked_dir};
+use crate::components::{Icon, Row, RowTime, StageBadge, author_mark};
 
 pub(super) fn listed_row(row: ListedRow) -> AnyView {
     let ListedRow { link, author, title, from, is_restricted, line, notes, stage, when, .. } = row;
@@ -14,17 +13,13 @@ pub(super) fn listed_row(row: ListedRow) -> AnyView {
         None => (view! { <Icon name="message-square"/> }.into_any(), ().into_any()),
     };
     let lock = is_restricted.then(|| view! { <span role="img" aria-label="Restricted" title="Restricted"><Icon name="lock"/></span> });
-    let dir = match &title {
-        Words::Plain(text) => dir_attribute(text),
-        Words::Marked(html) => marked_dir(html),
-    };
     let (title, from) = (words(title), (lock, spell_out(&from)).into_any());
     let line = (words(line), notes.into_iter().map(|one| (" ", note(one))).collect_view()).into_any();
     let when = match when {
         When::At(at) => view! { <RowTime at/> }.into_any(),
         When::Dated(date) => date.into_any(),
     };
-    view! { <Row href=link mark title dir from line status when/> }.into_any()
+    view! { <Row href=link mark title from line status when/> }.into_any()
 }
 
 fn words(words: Words) -> AnyView {

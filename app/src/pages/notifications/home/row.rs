@@ -7,7 +7,6 @@ use leptos::prelude::*;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
 use model::invisible::spell_out;
-use model::script::dir_attribute;
 
 use super::done::{DoneButton, LastDone};
 use crate::components::{Call, CallForm, Row, RowTime, StageBadge, Toasts, author_mark};
@@ -21,7 +20,6 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     let href = Signal::derive(move || row.with(|row| row.link.clone()));
     let name = Signal::derive(move || row.with(|row| spell_out(&format!("{} {} {}", row.title, row.place, row.sentence))));
     let title = (move || row.with(|row| spell_out(&row.title))).into_any();
-    let dir = row.with_untracked(|row| dir_attribute(&row.title));
     let from = (move || row.with(|row| spell_out(&row.place))).into_any();
     let line = view! {
         <span class:asks=section == Section::NeedsYou>
@@ -38,7 +36,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     }
     .into_any();
     let (mark, when) = (author_mark(Some(by)), (move || row.with(when)).into_any());
-    view! { <Row href name mark title dir from line status when actions/> }
+    view! { <Row href name mark title from line status when actions/> }
 }
 
 fn when(row: &HomeRow) -> AnyView {

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use model::decision_log::DecisionRow;
 
-use crate::components::{Row, RowTime, StageBadge, author_mark, marked_dir};
+use crate::components::{Row, RowTime, StageBadge, author_mark};
 
 pub(super) fn decision_row(row: DecisionRow) -> AnyView {
     let DecisionRow { link, title_html, from_html, author, summary_html, disagreed, risks, stage, at, dated, .. } = row;
@@ -14,7 +14,6 @@ pub(super) fn decision_row(row: DecisionRow) -> AnyView {
     let disagreed = disagreed.map(|disagreed| format!(" {disagreed}"));
     let line = view! { {marked(summary_html)} {disagreed} {risks} }.into_any();
     let when = at.map_or_else(|| dated.into_any(), |at| view! { <RowTime at/> }.into_any());
-    let dir = marked_dir(&title_html);
     let (mark, title, from) = (author_mark(author), marked(title_html), marked(from_html));
-    view! { <Row href=link mark title dir from line status when/> }.into_any()
+    view! { <Row href=link mark title from line status when/> }.into_any()
 }

@@ -11,8 +11,7 @@ use model::proposal::{ClosedAs, ProposalPage, ProposalState};
 use super::conflict_notice::ConflictNotice;
 use super::context::ProposalPageContext;
 use super::moved_edits::MovedEdits;
-use super::part::{LazyPart, PagePart};
-use crate::components::{Notice, Tone, use_hydrated};
+use crate::components::{Notice, Tone};
 use crate::editor;
 use crate::pages::links;
 
@@ -60,7 +59,7 @@ fn LookRequest() -> impl IntoView {
     })
 }
 
-/// Announces that there is a newer revision than the one shown, or a colleague's restore. It floats, so that it is seen from anywhere.
+/// Announces that there is a newer revision than the one shown. It floats, so that it is seen from anywhere in the text.
 /// It comes first in the page and has a key, so that a keyboard reaches it although it takes no focus.
 #[component]
 pub(super) fn NewerRevisionNotice() -> impl IntoView {
@@ -85,17 +84,7 @@ pub(super) fn NewerRevisionNotice() -> impl IntoView {
             </Notice>
         }
     };
-    view! { <div class="newer-revision" role="status">{move || newer.get().map(notice)} {restore_notice(&ctx)}</div> }.into_any()
-}
-
-/// Shows a restore that happened while the page was open, or that removed the user's changes.
-fn restore_notice(ctx: &ProposalPageContext) -> AnyView {
-    let (page, hydrated) = (ctx.page, use_hydrated());
-    let known = page.with_untracked(|page| page.restore.as_ref().map(|restore| restore.before));
-    let is_news = Memo::new(move |_| {
-        hydrated.get() && page.with(|page| page.restore.as_ref().is_some_and(|now| now.affects_caller || Some(now.before) != known))
-    });
-    view! { <Show when=move || is_news.get()><LazyPart part=PagePart::RestoreNotice/></Show> }.into_any()
+    view! { <div class="newer-revision" role="status">{move || newer.get().map(notice)}</div> }.into_any()
 }
 
 /// Explains why the text is read-only, and links to the result of a merge.

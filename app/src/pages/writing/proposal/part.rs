@@ -14,7 +14,6 @@ pub(crate) enum PagePart {
     TextItems,
     ChangesSwitch,
     ActionItems,
-    RestoreNotice,
 }
 
 /// On a page that opens with the editor it waits for hydration, which cannot wait for a chunk.

@@ -53,8 +53,6 @@ pub struct Facts {
     pub text_hash: String,
     /// A field's title, the first heading and a feature's name, as far as it has them.
     pub titles: [Option<String>; 3],
-    #[serde(default)]
-    pub heading_place: HeadingPlace,
     pub number: Option<i32>,
     /// Such as `KEP-3866`.
     pub name: Option<String>,
@@ -90,16 +88,6 @@ pub struct Facts {
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub converted: Option<String>,
     pub warnings: Vec<String>,
-}
-
-/// Where a text's first heading stands, which tells a title from the heading of a section.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub struct HeadingPlace {
-    /// Neither prose nor a feature's name stands above it.
-    pub is_first: bool,
-    /// It has level 1, and no later heading has.
-    pub is_only: bool,
 }
 
 /// A file in an archive.

@@ -59,7 +59,6 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             next: None,
             left_out: None,
             moved_edits: None,
-            restore: None,
             rest: None,
             awaited: Vec::new(),
             byline: model::next_step::Byline::default(),

@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use super::fold::fold;
-use super::prefixes;
 use super::words::{self, is_unspaced};
 
 /// More terms add nothing, and each costs a database lookup.
@@ -57,7 +56,7 @@ impl SearchTerms {
     pub fn find_in(&self, word: &str) -> Vec<Range<usize>> {
         if !word.starts_with(is_unspaced) {
             let folded = fold(word);
-            return self.terms.iter().any(|term| prefixes::matches(&folded, term)).then_some(0..word.len()).into_iter().collect();
+            return self.terms.iter().any(|term| folded.starts_with(term)).then_some(0..word.len()).into_iter().collect();
         }
         let mut found: Vec<Range<usize>> =
             self.terms.iter().flat_map(|term| word.match_indices(term.as_str()).map(|(at, term)| at..at + term.len())).collect();
@@ -87,9 +86,6 @@ impl SearchTerms {
 fn has_term(folded: &str, term: &str, is_whole: bool) -> bool {
     if term.starts_with(is_unspaced) {
         return folded.contains(term);
-    }
-    if prefixes::may_have_prefix(term) && !is_whole {
-        return words::split(folded).any(|word| prefixes::matches(&folded[word], term));
     }
     let is_letter = |char: char| char.is_alphanumeric() && !is_unspaced(char);
     let goes_on = |at: usize| folded[at + term.len()..].starts_with(is_letter);

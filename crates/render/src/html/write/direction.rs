@@ -1,93 +1,39 @@
-//! Decides whether a block runs from the left or from the right. `app/editor/src/editor/preview/scan/scan-direction.ts` does the same.
-//!
-//! A `dir` attribute comes first, then a direction mark at the block's start, then the `dir` or the list around it, and then most of its letters.
+//! A block's text direction, taken from its first letter (UAX #9, P2) so that Arabic and Hebrew start at the right.
 
-use model::script::LetterCount;
+use model::invisible;
+use unicode_bidi::{Direction, get_base_direction_full};
 
-use crate::tree::{Block, BlockKind, Element, Inline, InlineMark, Run};
+use crate::tree::{Block, BlockKind, Inline};
 
-/// Only so much of a block is read, because each block around it reads it again.
-const MAX_BYTES: usize = 20_000;
-
-#[derive(Clone, Copy, Default)]
-pub struct Direction {
-    pub is_rtl: bool,
-    /// Whether the blocks inside take it, whatever their letters are.
-    is_inherited: bool,
-}
-
-impl Direction {
-    /// Returns the direction of a block that stands directly in the one with this direction.
-    pub fn of_child(self, block: &Block<'_>) -> Self {
-        match block.kind {
-            BlockKind::Element(Element { is_rtl: Some(is_rtl), .. }) => Self { is_rtl, is_inherited: true },
-            BlockKind::Code(_) | BlockKind::Raw { .. } | BlockKind::FrontMatter => Self::default(),
-            // Rows have no direction of their own, so that the columns keep one order.
-            BlockKind::Root | BlockKind::Row(_) | BlockKind::Element(Element { name: "tr", .. }) => self,
-            // The header decides, because the rows below it are often full of names.
-            BlockKind::Table(_) => Self { is_rtl: block.blocks.first().map_or(self.is_rtl, |header| self.is_rtl_inside(header)), ..self },
-            // The markers of a list stay on one side.
-            BlockKind::List(_) | BlockKind::Element(Element { name: "ul" | "ol", .. }) => {
-                Self { is_rtl: self.is_rtl_inside(block), is_inherited: true }
-            }
-            _ => Self { is_rtl: self.is_rtl_inside(block), ..self },
-        }
+/// Returns whether a block runs from right to left, or `None` if it has no letters and inherits its direction.
+pub fn is_rtl(block: &Block<'_>) -> Option<bool> {
+    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. }) {
+        return Some(false);
     }
-
-    fn is_rtl_inside(self, block: &Block<'_>) -> bool {
-        let letters = || {
-            let (mut letters, mut room) = (LetterCount::default(), MAX_BYTES);
-            count(block, &mut letters, &mut room);
-            letters
-        };
-        match leading_mark(block) {
-            // Without a right-to-left letter, the mark is a hidden character, which is drawn instead of obeyed.
-            Some(is_rtl) if letters().rtl > 0 => is_rtl,
-            _ if self.is_inherited => self.is_rtl,
-            _ => letters().is_rtl().unwrap_or(self.is_rtl),
-        }
-    }
-}
-
-/// Returns whether the direction mark that begins a block, if one does, says right to left.
-fn leading_mark(block: &Block<'_>) -> Option<bool> {
-    match block.runs.iter().map(|run| &run.content).find(|content| !matches!(content, Inline::Task(_))) {
-        Some(Inline::Text(text)) => match text.displayed.chars().next()? {
-            '\u{200f}' | '\u{61c}' => Some(true),
-            '\u{200e}' => Some(false),
-            _ => None,
+    let own = block.runs.iter().find_map(|run| match &run.content {
+        // Most text is ASCII, which needs no look-up in Unicode's tables.
+        Inline::Text(text) if starts_with_ascii_letter(&text.displayed) => Some(false),
+        Inline::Text(text) => match get_base_direction_full(after_hidden(&text.displayed)) {
+            Direction::Mixed => None,
+            direction => Some(direction == Direction::Rtl),
         },
-        Some(_) => None,
-        None => leading_mark(block.blocks.first()?),
-    }
+        _ => None,
+    });
+    own.or_else(|| block.blocks.iter().find_map(is_rtl))
 }
 
-fn count(block: &Block<'_>, letters: &mut LetterCount, room: &mut usize) {
-    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. } | BlockKind::Unseen(_)) {
-        return;
-    }
-    for run in block.runs.iter().filter(|run| is_prose(run)) {
-        if let Inline::Text(text) = &run.content {
-            let part = &text.displayed[..text.displayed.floor_char_boundary(*room)];
-            letters.add(part);
-            *room = room.saturating_sub(text.displayed.len());
+/// A hidden mark is drawn instead of obeyed, so the direction is that of the first stretch of text with a letter.
+fn after_hidden(text: &str) -> &str {
+    let mut at = 0;
+    for run in invisible::find(text) {
+        if text[at..run.start].contains(char::is_alphabetic) {
+            break;
         }
+        at = run.end;
     }
-    for inner in &block.blocks {
-        if *room > 0 {
-            count(inner, letters, room);
-        }
-    }
+    &text[at..]
 }
 
-/// Code, formulas and addresses have Latin letters in every language.
-fn is_prose(run: &Run<'_>) -> bool {
-    use InlineMark::{Anchor, Code, Comment, Image, Maths, Raw};
-    !is_address(run) && !run.marks.iter().any(|mark| matches!(mark, Code | Maths { .. } | Raw | Comment | Anchor(_) | Image(_)))
-}
-
-/// Returns whether a run is a link that shows its URL.
-pub fn is_address(run: &Run<'_>) -> bool {
-    let is_url = |text: &str| text.starts_with("https://") || text.starts_with("http://");
-    run.marks.last().is_some_and(super::is_link) && matches!(&run.content, Inline::Text(text) if is_url(&text.displayed))
+fn starts_with_ascii_letter(text: &str) -> bool {
+    text.bytes().find(|byte| byte.is_ascii_alphabetic() || !byte.is_ascii()).is_some_and(|byte| byte.is_ascii())
 }

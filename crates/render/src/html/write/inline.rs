@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use model::{file_path, references};
 
-use super::{HeadingStyle, Purpose, Writer, direction, is_link};
+use super::{HeadingStyle, Purpose, Writer, is_link};
 use crate::html::escape;
 use crate::links::{glossary, help};
 use crate::tree;
@@ -18,10 +18,6 @@ impl Writer<'_, '_> {
             let (marks, next): (&[InlineMark], &[InlineMark]) = (&run.marks, runs.get(index + 1).map_or(&[], |next| &next.marks));
             self.switch_marks(open, marks);
             let alone = shared_marks(open, marks) < marks.len() && shared_marks(marks, next) < marks.len();
-            if alone && self.directions.last().is_some_and(|block| block.is_rtl) && direction::is_address(run) {
-                // Otherwise the slash at the end of a URL is drawn before it.
-                self.out.insert_str(self.out.len() - 1, " dir=\"ltr\"");
-            }
             match (&run.content, marks.last()) {
                 (_, Some(InlineMark::Anchor(_))) if self.purpose == Purpose::Reading && self.headings != HeadingStyle::Bold => {}
                 (Inline::Text(text), Some(mark)) if alone && !matches!(mark, InlineMark::Maths { .. }) && self.has_offsets(text) => {

@@ -24,13 +24,11 @@ pub struct Element {
     pub start: u32,
     /// For a row, the table's "header" or "footer".
     pub group: Option<&'static str>,
-    /// What its `dir` attribute says.
-    pub is_rtl: Option<bool>,
 }
 
 impl Element {
     fn new(name: &'static str) -> Self {
-        Self { name, align: Align::None, span: (1, 1), start: 1, group: None, is_rtl: None }
+        Self { name, align: Align::None, span: (1, 1), start: 1, group: None }
     }
 
     /// Returns the elements that it must be directly in, if there is such a rule.
@@ -174,8 +172,6 @@ fn with_attributes(kind: BlockKind, tag: &mut Tag<'_>) -> BlockKind {
         BlockKind::Code(_) => BlockKind::Code(tag.take("lang", |name| (name != "mermaid").then(|| name.to_owned())).unwrap_or_default()),
         BlockKind::Element(mut element) => {
             element.align = tag.take("align", Align::from_attribute).unwrap_or(element.align);
-            element.is_rtl =
-                tag.take("dir", |dir| ["ltr", "rtl"].into_iter().find(|known| dir.eq_ignore_ascii_case(known))).map(|dir| dir == "rtl");
             if matches!(element.name, "td" | "th") {
                 let mut span = |name| tag.take(name, |count| count.parse().ok().filter(|count| (1..=MAX_SPAN).contains(count)));
                 element.span = (span("colspan").unwrap_or(1), span("rowspan").unwrap_or(1));

@@ -1,7 +1,6 @@
 //! Creates a design, its first proposal and that proposal's document in one transaction.
 
 use api::designs::{CreateDesign, ImportDesign};
-use archive::dialect::{Remark, find_new_remark};
 use async_trait::async_trait;
 use bus::Hint;
 use db::checkpoints::{Checkpoint, CheckpointReason};
@@ -77,8 +76,6 @@ impl Handle<ImportDesign> for Service {
         caller: &Caller,
         ImportDesign { team, title, markdown, kind, restricted }: ImportDesign,
     ) -> Result<NewDesignIds> {
-        self.authorize_team(caller, &team, Permission::Propose).await?;
-        let markdown = run_cpu(markdown.len(), move || refuse_remarks(&markdown).map(|()| markdown)).await??;
         let (markdown, checklist) = (Some(markdown.into_bytes()), kind.map(String::from));
         self.create_design(caller, &team, DesignRequest { title, markdown, template: None, checklist, restricted }).await
     }
@@ -189,13 +186,6 @@ impl Service {
         }
         Ok(NewDesignIds { number, proposal, proposal_number: FIRST_PROPOSAL })
     }
-}
-
-/// Only the writer knows whether words between `%%` are private, so they are neither shown nor dropped unasked.
-fn refuse_remarks(markdown: &str) -> Result<()> {
-    let Some(Remark { line, .. }) = find_new_remark(markdown, Vec::new) else { return Ok(()) };
-    let advice = "Remove it, or choose “import an archive”, which leaves remarks out. To show it, write \\%\\% instead of %%.";
-    Err(Error::invalid("markdown", format!("Line {line} has a remark between %% and %%, which Obsidian hides. {advice}")))
 }
 
 /// Returns an imported file with its title, which is its first heading unless one is given.

@@ -58,9 +58,6 @@ pub enum Event {
         to: RestorePoint,
         #[serde(default, skip_serializing)]
         before: Option<i64>,
-        /// The other people whose changes it removed.
-        #[serde(default, skip_serializing_if = "Vec::is_empty")]
-        editors: Vec<AccountId>,
     },
     Closed {
         reason: String,

@@ -1,4 +1,4 @@
-//! What ranking knows about English. Other languages need no stemmer, because every word also matches as a prefix. Pure.
+//! What ranking knows about English. Other languages do without it, because every word also matches as a prefix. Pure.
 
 use std::collections::BTreeSet;
 

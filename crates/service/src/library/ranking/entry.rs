@@ -6,7 +6,7 @@ use db::ranking::{DesignEntry, IndexedText, Term, TextPlace};
 use model::sentence::truncate_quote;
 use render::{Line, LineKind, plain_lines, strip_markup};
 
-use super::tokens;
+use super::{english, tokens};
 
 /// A word of the title counts this many times.
 pub(super) const TITLE_WEIGHT: i16 = 5;
@@ -36,7 +36,7 @@ const KINDS: [(char, LineKind); 4] = [('#', LineKind::Heading), (' ', LineKind::
 #[derive(Default)]
 pub(super) struct Counter<'a> {
     /// Stemming is slow, and most words repeat.
-    places: HashMap<&'a str, Vec<usize>>,
+    places: HashMap<&'a str, Option<usize>>,
     stems: BTreeMap<String, usize>,
     terms: Vec<Term>,
 }
@@ -60,22 +60,22 @@ impl<'a> Counter<'a> {
         }
     }
 
-    /// Counts all of its stems. Returns the place of the first one's term, unless there are too many.
+    /// Returns the place of its term, unless there are too many.
     pub fn add_token(&mut self, token: &'a str, weight: i16) -> Option<usize> {
-        let places = self.places.entry(token).or_insert_with(|| {
-            let place_of = |stem: String| {
-                if !self.stems.contains_key(&stem) && !stem.is_empty() && self.terms.len() < MAX_STEMS {
-                    self.stems.insert(stem.clone(), self.terms.len());
-                    self.terms.push(Term { stem: stem.clone(), ..Term::default() });
-                }
-                self.stems.get(&stem).copied()
-            };
-            tokens::stems(&tokens::normalise(token)).into_iter().map_while(place_of).collect()
-        });
-        for &place in &*places {
-            self.terms[place].count = self.terms[place].count.saturating_add(weight);
-        }
-        places.first().copied()
+        let place = self.place_of(token)?;
+        self.terms[place].count = self.terms[place].count.saturating_add(weight);
+        Some(place)
+    }
+
+    fn place_of(&mut self, token: &'a str) -> Option<usize> {
+        *self.places.entry(token).or_insert_with(|| {
+            let stem = english::stem(&tokens::normalise(token));
+            if !self.stems.contains_key(&stem) && !stem.is_empty() && self.terms.len() < MAX_STEMS {
+                self.stems.insert(stem.clone(), self.terms.len());
+                self.terms.push(Term { stem: stem.clone(), ..Term::default() });
+            }
+            self.stems.get(&stem).copied()
+        })
     }
 
     /// In the order of the index, which makes writing them faster.

@@ -7,7 +7,7 @@ use render::search::snippet::Excerpt;
 
 use super::query::{Phrase, Prefix, Query};
 use super::score::{PREFIX_WEIGHT, sum_of_bits};
-use super::tokens;
+use super::{english, tokens};
 
 /// What a row shows after the match at which its excerpt begins, in a narrow window.
 const VISIBLE_BYTES: usize = 80;
@@ -133,12 +133,11 @@ impl<'a> Marker<'a> {
         if let Some(found) = self.known.get(token) {
             return *found;
         }
-        let (stems, mut found) = (tokens::stems(&tokens::normalise(token)), Found::default());
+        let (stem, mut found) = (english::stem(&tokens::normalise(token)), Found::default());
         for (place, word) in self.query.words.iter().enumerate() {
-            let is_whole = stems.contains(&word.stem);
-            let is_longer = stems.iter().any(|stem| stem.starts_with(&word.folded) || word.completions.contains(stem));
-            found.whole_words |= u32::from(is_whole) << place;
-            found.words |= u32::from(is_whole || (is_longer && word.prefix != Prefix::Never)) << place;
+            let is_longer = word.prefix != Prefix::Never && (stem.starts_with(&word.folded) || word.completions.contains(&stem));
+            found.whole_words |= u32::from(stem == word.stem) << place;
+            found.words |= u32::from(stem == word.stem || is_longer) << place;
         }
         self.known.insert(token.to_owned(), found);
         found

@@ -155,7 +155,7 @@ fn group(typed: &str) -> Vec<(Vec<Token>, bool)> {
             continue;
         }
         let is_question_word = english::is_question_word(&folded) && !is_name(typed, &range);
-        let token = Token { range, is_question_word, stem: tokens::stem(&folded), folded };
+        let token = Token { range, is_question_word, stem: english::stem(&folded), folded };
         let is_quoted = quotation(&token).is_some();
         let joins =
             previous.is_some_and(|previous| quotation(previous) == quotation(&token) && (is_quoted || is_joined(typed, previous, &token)));

@@ -3,10 +3,7 @@
 use std::ops::Range;
 
 use render::search::fold::fold;
-use render::search::prefixes;
 use render::search::words::{self, is_unspaced};
-
-use super::english;
 
 /// Longer words, such as hashes, are told apart by their start.
 const MAX_WORD_CHARS: usize = 40;
@@ -60,17 +57,6 @@ pub(super) fn normalise(token: &str) -> String {
         word.remove(0);
     }
     word
-}
-
-/// Returns what a folded word is looked up by.
-pub(super) fn stem(word: &str) -> String {
-    english::stem(prefixes::without_article(word))
-}
-
-/// Returns all that a text's folded word is found by, beginning with its [`stem`].
-pub(super) fn stems(word: &str) -> Vec<String> {
-    let bare = prefixes::without_article(word);
-    std::iter::once(stem(word)).chain(prefixes::forms(word).filter(|form| *form != bare).map(str::to_owned)).collect()
 }
 
 /// Returns the bit that a stem's posting gets if this other stem comes before it.

@@ -43,9 +43,6 @@ impl Service {
         if frame.is_design() && caller.token.is_none() {
             frame.pull_requests = db::pull_requests::list(&self.db, frame.design, Some(caller.account), MAX_PULL_REQUESTS).await?;
         }
-        if frame.state.is_open() {
-            frame.restore = self.find_recent_restore(caller, id).await?;
-        }
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
         let facts =
             db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts.seen_by(caller));

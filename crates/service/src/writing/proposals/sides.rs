@@ -1,6 +1,6 @@
 //! A proposal's texts ("sides"): its base, its revisions, the committed live text, and the live text with all suggestions applied.
 
-use api::proposals::{CompareSides, ReadProposal, RenderEditorText};
+use api::proposals::{CompareSides, ReadProposal};
 use api::texts::{DiffTexts, TextDiff};
 use async_trait::async_trait;
 use db::versions::VersionText;
@@ -19,7 +19,6 @@ use rooms::log::LogError;
 use crate::blocking::run_cpu;
 use crate::library::references::references_in;
 use crate::people::account_limits::Cost;
-use crate::writing::edits::clean_passage;
 use crate::writing::pictures;
 use crate::writing::texts::{self, Audience};
 use crate::{Error, Handle, Result, Service};
@@ -32,7 +31,7 @@ pub(crate) struct SideText {
     /// The pictures that it names by a path.
     pub pictures: PictureMap,
     /// Its seq in the proposal's document, for the live text and revisions.
-    pub seq: Option<i64>,
+    seq: Option<i64>,
     /// Its permanent reference, for revisions and versions.
     frozen: Option<ComparisonSide>,
 }
@@ -49,20 +48,6 @@ impl Handle<ReadProposal> for Service {
             return self.texts.render(side.markdown, side.seq, Audience::Readers, targets).await;
         }
         self.render_for_review(grant.team, proposal, side.markdown, side.seq, targets).await
-    }
-}
-
-#[async_trait]
-impl Handle<RenderEditorText> for Service {
-    async fn handle(&self, caller: &Caller, RenderEditorText { proposal, text }: RenderEditorText) -> Result<RenderedText> {
-        let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
-        self.charge(caller, Cost::Analysis)?;
-        let text = clean_passage("text", &text)?;
-        // Only what the stored text refers to is looked up, so that a reader cannot ask which other designs exist.
-        let live = self.load_shown_side(proposal, ComparisonSide::Live).await?;
-        let mut targets = self.find_design_targets(grant, references_in([live.markdown.as_str()])).await?;
-        targets.pictures = live.pictures;
-        self.render_for_review(grant.team, proposal, text, None, targets).await
     }
 }
 

@@ -1,5 +1,4 @@
-//! Finds the authors of a passage: the browser sends the ids of its characters, the stored reports of moves lead back to the Yjs clients
-//! that first wrote them, and the log maps those to people.
+//! Finds the authors of a passage: the browser sends its Yjs client ids, and the log maps them to people.
 
 use std::collections::{HashMap, HashSet};
 
@@ -9,15 +8,14 @@ use db::authors::ClientAuthor;
 use model::account::Caller;
 use model::ids::ProposalId;
 use model::role::Permission;
-use model::timeline::{Authorship, TextOrigin};
+use model::timeline::{Authorship, ClientSpan, TextOrigin};
 use rooms::scan::scan;
-use rooms::{Origin, Origins};
 
 use crate::blocking::run_cpu;
 use crate::{Error, Handle, Result, Service};
 
-/// This many spans fit into a request.
-const MAX_SPANS: usize = 10_000;
+/// A passage has one span per client, and never this many authors.
+const MAX_SPANS: usize = 1_000;
 
 /// The seq of a new design's initial text, which comes from a template or a file.
 const INITIAL_SEQ: i64 = 1;
@@ -30,21 +28,12 @@ impl Handle<GetPassageAuthors> for Service {
             return Err(Error::invalid("passage", "This passage has too many separate edits. Select a shorter one."));
         }
         let origin = db::timeline::find_origin(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-        let stored = db::move_reports::list_origins(&self.db, proposal).await?;
-        let length = stored.iter().map(Vec::len).sum();
-        let traced = run_cpu(length, move || Origins::decode(&stored).trace(&passage)).await?;
-        let clients: HashSet<u64> = traced.iter().flat_map(|part| part.unproven.iter().copied().chain(part.written_by)).collect();
-        let clients: Vec<u64> = clients.into_iter().collect();
+        let clients: Vec<u64> = passage.iter().map(|span| span.client).collect();
         let known = db::authors::list_by_clients(&self.db, proposal, &clients).await?;
         let known: HashMap<u64, ClientAuthor> = known.into_iter().map(|client| (client.client, client)).collect();
         let accepted =
             if clients.iter().all(|client| known.contains_key(client)) { HashSet::new() } else { self.accepted_clients(proposal).await? };
-        let parts = traced.iter().map(|part| {
-            let units = part.units;
-            let Some(client) = trusted_writer(part, &known) else {
-                let who = part.unproven.first().and_then(|mover| known.get(mover)).map(|mover| mover.author.clone());
-                return Authorship { who, how: TextOrigin::Moved, units, since: None };
-            };
+        let parts = passage.into_iter().map(|ClientSpan { client, units }| {
             let unattributed = || {
                 let how = if accepted.contains(&client) { TextOrigin::Accepted } else { TextOrigin::Unknown };
                 Authorship { who: None, how, units, since: None }
@@ -68,12 +57,6 @@ impl Service {
         });
         clients.await
     }
-}
-
-/// Returns the client that first wrote a part. An unproven move is believed only if it gives the words to its own mover.
-fn trusted_writer(part: &Origin, known: &HashMap<u64, ClientAuthor>) -> Option<u64> {
-    let author = |client: &u64| known.get(client).map(|found| &found.author);
-    part.written_by.filter(|writer| part.unproven.iter().all(|mover| author(mover) == author(writer)))
 }
 
 /// Attributes a span to its author.

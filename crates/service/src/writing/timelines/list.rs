@@ -1,7 +1,6 @@
 //! Lists the events of a proposal's text, each with the text to compare it with.
 
 use std::collections::HashMap;
-use std::time::Duration;
 
 use api::timelines::GetTimeline;
 use async_trait::async_trait;
@@ -12,8 +11,7 @@ use model::ids::{AccountId, ProposalId};
 use model::page::Page;
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::timeline::{DeletedText, TimelineEntry, TimelineKind};
-use serde::Deserialize;
+use model::timeline::{TimelineEntry, TimelineKind};
 use serde_json::Value;
 
 use crate::input::keyset;
@@ -21,15 +19,12 @@ use crate::library::history::{Event, replaced_version};
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
-/// A busy room must not hold up the list, which may then still show a move as a deletion.
-const ROOM_DEADLINE: Duration = Duration::from_secs(3);
 
 #[async_trait]
 impl Handle<GetTimeline> for Service {
     async fn handle(&self, caller: &Caller, GetTimeline { proposal, after }: GetTimeline) -> Result<Page<TimelineEntry>> {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let origin = db::timeline::find_origin(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-        let _ = tokio::time::timeout(ROOM_DEADLINE, self.rooms.correct_history(proposal)).await;
         let first = after.is_none();
         let after = after.as_deref().map(keyset::parse_key).transpose()?;
         let rows = db::timeline::list(&self.db, proposal, after, PAGE_SIZE + 1).await?;
@@ -122,11 +117,6 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
             let what = if row.people.is_empty() { "The text before a large deletion" } else { "wrote this before a large deletion" };
             (what.into(), (TimelineKind::Wrote, stored, None))
         }
-        Some("large_deletion") => {
-            let deleted = DeletedText::deserialize(detail).unwrap_or_default();
-            let subject = if row.people.is_empty() { "An edit " } else { "" };
-            (format!("{subject}deleted {deleted}"), (TimelineKind::Deleted, None, stored))
-        }
         Some("accepted") => {
             let by = detail.get("by").and_then(Value::as_str).unwrap_or("a former member");
             (format!("accepted a suggestion by {by}"), (TimelineKind::Suggestion, None, None))
@@ -135,7 +125,7 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
             let event = Event::from_row(verb, detail);
             let texts = match event {
                 Event::Sent { revision } => (TimelineKind::Sent, Some(ComparisonSide::Revision(revision)), None),
-                Event::TextRestored { to, before, .. } => (TimelineKind::PutBack, Some(to.side()), before.map(ComparisonSide::At)),
+                Event::TextRestored { to, before } => (TimelineKind::PutBack, Some(to.side()), before.map(ComparisonSide::At)),
                 Event::Arrived { version, previous } => {
                     let before = ComparisonSide::Version(replaced_version(version, previous));
                     (TimelineKind::Arrived, Some(ComparisonSide::Version(version)), Some(before))

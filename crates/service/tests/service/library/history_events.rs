@@ -79,7 +79,7 @@ fn a_policy_is_spelled_out() {
 #[test]
 fn a_restored_text_knows_what_it_replaced() {
     let event = Event::from_row("put_back", &json!({ "revision": 2, "before": 9 }));
-    assert_eq!(event, Event::TextRestored { to: RestorePoint::Revision { revision: 2 }, before: Some(9), editors: Vec::new() });
+    assert_eq!(event, Event::TextRestored { to: RestorePoint::Revision { revision: 2 }, before: Some(9) });
 }
 
 #[test]

@@ -17,7 +17,6 @@ use service::DesignImport;
 use sqlx::PgPool;
 use testkit::world::{SLUG, World, invalid_field, read};
 
-mod arabic_hebrew;
 mod backlog;
 mod incomplete;
 mod index;

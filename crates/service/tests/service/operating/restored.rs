@@ -1,13 +1,11 @@
 //! After a restore from a backup, a merge waits until an admin has named who wrote the text that browsers sent back.
 
-use api::proposals::{GetProposal, MergeProposal};
+use api::proposals::{GetProposal, MergeProposal, RestoreRevision};
 use api::reviews::{GetReviewBoard, NameAuthors, OverrideRequirement, SubmitReview};
-use api::timelines::RestoreText;
 use model::account::Caller;
 use model::gate::RequirementName::{Approved, AuthorsKnown, TextAsRevised};
 use model::ids::ProposalId;
 use model::review::{ReturnedText, Verdict};
-use model::revision::ComparisonSide;
 use platform::clock::Clock;
 use rooms::{lineage, wire};
 use serde_json::json;
@@ -78,7 +76,7 @@ async fn the_approval_of_a_named_author_does_not_count_and_the_naming_is_on_reco
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     // Cy's own first edit is later than the revision.
     world.write(&world.cy, proposal, TEXT).await;
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.ada, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     let naming = json!({ "proposal": proposal, "seq": seq, "emails": "CY@example.org, ada@example.org\ncy@example.org" });
     world.service.call(&world.di, read::<NameAuthors>(naming).unwrap()).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [Approved]);

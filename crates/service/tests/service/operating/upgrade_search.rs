@@ -1,4 +1,4 @@
-//! Migrations queue the entries of the search index that this version cannot use as they are.
+//! Migration 0096 leaves one search index, and queues the entries that it cannot use as they are.
 
 use model::design::DesignFilter;
 use sqlx::PgPool;
@@ -28,28 +28,4 @@ async fn format_0090_indexes_outdated_entries_and_open_amendments_again(db: PgPo
     let filter = DesignFilter { search: "kestrel".into(), ..DesignFilter::default() };
     let found = list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap();
     assert_eq!(found.items.iter().map(|design| design.number).collect::<Vec<_>>(), [2, 1]);
-}
-
-/// Gives D-3 an Arabic text, with the stem that format 0090 made of it.
-const ARABIC: &str = "
-    insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
-    select id, 2, title, 'الشبكة', '', '[]', '', '', now() from designs where number = 3;
-    update designs set version = 2 where number = 3;
-    update search_texts set stems = array['الشبكة'], digests = '{0}' where number = 3;
-    delete from search_queue;
-";
-
-#[testkit::test(no_schema)]
-async fn format_0090_indexes_arabic_and_hebrew_again(db: PgPool) {
-    db::MIGRATIONS.run_to(90, &db).await.unwrap();
-    let world = World::new(db).await;
-    for statements in [INDEXED, ARABIC] {
-        sqlx::raw_sql(statements).execute(&world.db).await.unwrap();
-    }
-
-    db::MIGRATIONS.run(&world.db).await.unwrap();
-    assert_eq!(world.service.rank_due_designs().await, Ok(3));
-    let filter = DesignFilter { search: "شبكه".into(), ..DesignFilter::default() };
-    let found = list_designs(&world.service, &world.vi, SLUG, filter).await.unwrap();
-    assert_eq!(found.items.iter().map(|design| design.number).collect::<Vec<_>>(), [3]);
 }

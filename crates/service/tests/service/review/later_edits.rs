@@ -3,17 +3,15 @@
 use api::archives::{MoveFile, UpdateFromFile};
 use api::designs::RenameDesign;
 use api::pictures::{ListPictures, ReplacePicture};
-use api::proposals::{GetMergeChoices, GetProposal, MergeProposal, MergeRevisionOnly};
+use api::proposals::{GetMergeChoices, GetProposal, MergeProposal, MergeRevisionOnly, RestoreRevision};
 use api::suggestions::AcceptSuggestion;
 use api::threads::StartThread;
-use api::timelines::RestoreText;
 use model::account::Caller;
 use model::decision::{Fate, ThreadOutcome};
 use model::gate::RequirementName;
 use model::ids::{AccountId, ProposalId};
 use model::proposal::ProposalPage;
 use model::review::Verdict;
-use model::revision::ComparisonSide;
 use model::thread::{Kind, NewThread, ThreadTarget};
 use serde_json::json;
 use sqlx::PgPool;
@@ -190,7 +188,7 @@ async fn restoring_the_revision_after_a_rename_lets_it_merge(db: PgPool) {
     let world = &World::new(db).await;
     let proposal = world.approved_proposal().await;
     rename(world, "Books").await;
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.ada, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(title(world).await, "Ledger");
 }

@@ -1,13 +1,12 @@
 //! Merging a revision without the later edits that answered its comments.
 
 use api::designs::GetDecision;
-use api::proposals::{GetMergeChoices, GetProposal, MergeProposal, MergeRevisionOnly, SendForReview};
+use api::proposals::{GetMergeChoices, GetProposal, MergeProposal, MergeRevisionOnly, RestoreRevision, SendForReview};
 use api::reviews::GetGate;
 use api::suggestions::AcceptSuggestion;
 use api::threads::{
     AnswerPoint, CommentOnQuote, DiffPoints, DismissThread, ListThreads, OfferChanges, PostReply, ResolveThread, SetThreadKind,
 };
-use api::timelines::RestoreText;
 use api::why::GetPassageHistory;
 use model::account::Caller;
 use model::gate::RequirementName::NoBlockingThread;
@@ -235,7 +234,7 @@ async fn undoing_a_carried_fix_gets_no_merge_past_a_blocking_comment(db: PgPool)
     scene.edit("year", "month").await;
     scene.post(thread, Outcome::Done, &["a month"]).await;
     scene.satisfy(thread).await;
-    service.call(ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    service.call(ada, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     assert_eq!(conflict_code(service.call(ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
     scene.edit("May", "June").await;
     assert_eq!(scene.refusal().await, "gate-not-met", "another edit is no way round");

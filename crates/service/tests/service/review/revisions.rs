@@ -3,10 +3,9 @@
 use std::time::Duration;
 
 use api::designs::{BrowseDesigns, RenameDesign};
-use api::proposals::{CompareSides, ReadProposal};
+use api::proposals::{CompareSides, ReadProposal, RestoreRevision};
 use api::reviews::GetGate;
 use api::threads::{Reply, StartThread};
-use api::timelines::RestoreText;
 use bus::Bus;
 use bytes::Bytes;
 use model::account::Caller;
@@ -159,7 +158,7 @@ async fn the_server_returns_503_while_the_log_cannot_be_written_and_then_recover
         ),
         ("gate", status(service.call(bo, GetGate { proposal }).await.map(drop)), 503),
         ("send", status(world.send(proposal).await.map(drop)), 503),
-        ("put back", status(service.call(ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.map(drop)), 503),
+        ("put back", status(service.call(ada, RestoreRevision { proposal, revision: 1 }).await), 503),
         ("start a thread", status(service.call(bo, StartThread { id: None, thread: new }).await.map(drop)), 503),
         // Anything that does not need the live text still works.
         ("a revision", status(service.call(bo, ReadProposal { proposal, side: ComparisonSide::Revision(1) }).await.map(drop)), 200),

@@ -1,13 +1,11 @@
 //! The authors of a revision are exactly those with an update in it, however small.
 
 use api::designs::CreateProposal;
-use api::proposals::{GetProposal, MergeProposal};
-use api::timelines::RestoreText;
+use api::proposals::{GetProposal, MergeProposal, RestoreRevision};
 use model::account::Caller;
 use model::gate::RequirementName::{Approved, TextAsRevised};
 use model::ids::ProposalId;
 use model::review::Verdict;
-use model::revision::ComparisonSide;
 use rooms::document::Document;
 use rooms::{lineage, wire};
 use sqlx::PgPool;
@@ -67,7 +65,7 @@ async fn restoring_a_shorter_text_makes_a_person_an_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     world.write(&world.ada, proposal, &format!("{TEXT}\nMore.\n")).await;
-    world.service.call(&world.cy, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.cy, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     assert!(world.service.call(&world.cy, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().wrote);
 }
 
@@ -89,7 +87,7 @@ async fn editing_after_a_revision_was_sent_does_not_make_a_person_its_author(db:
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     world.write(&world.cy, proposal, "Mine.").await;
     assert_eq!(world.unmet_requirements(proposal).await, [TextAsRevised]);
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.ada, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [], "revision 1 is what Cy read and had no part in");
     assert_eq!(authors(&world, proposal).await, ["Ada"]);
 }

@@ -190,7 +190,7 @@ async fn restoring_an_approved_revision_does_not_undo_a_version_under_the_old_ap
     let proposal = propose(&world, &world.ada, 1, &TEXT.replace("30", "60")).await;
     approve(&world, proposal).await;
     merge_text(&world, &TEXT.replace("One table", "A log")).await;
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::Revision(1) }).await.unwrap();
     assert_eq!(world.send(proposal).await, Ok(2));
     for cover in [ApprovalScope::BySection, ApprovalScope::Whole] {
         world.service.call(&world.di, set_policy(SLUG, Policy { cover, ..Policy::default() })).await.unwrap();

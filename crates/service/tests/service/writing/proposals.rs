@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 
 use api::designs::{ArchiveDesign, CreateProposal, GetHistory, RenameDesign};
 use api::proposals::{
-    CloseProposal, CompareSides, FindCandidates, GetProposal, HoldProposal, MergeProposal, ReadProposal, RenderEditorText, ReopenProposal,
+    CloseProposal, CompareSides, FindCandidates, GetProposal, HoldProposal, MergeProposal, ReadProposal, ReopenProposal, RestoreRevision,
     SendToAddresses,
 };
-use api::timelines::RestoreText;
 use db::log::{Batch, append};
 use model::account::Caller;
 use model::diff::DiffMode;
@@ -58,10 +57,6 @@ async fn the_accepted_revision_and_live_texts_can_each_be_read(db: PgPool) {
     let live = read(ComparisonSide::Live).await.unwrap();
     assert!(live.html.contains("Later.") && live.seq == Some(2));
     assert_eq!(live.headings.len(), 1);
-    let render = async |text: &str| world.service.call(&world.vi, RenderEditorText { proposal, text: text.into() }).await.unwrap().html;
-    assert_eq!(render("# Ledger\n\nLater.\n").await, live.html);
-    let unsaved = render("Unsaved, like D-1.").await;
-    assert!(unsaved.contains("Unsaved") && !unsaved.contains("/designs/1"), "only the stored text's references are looked up");
     assert!(matches!(read(ComparisonSide::Revision(9)).await, Err(AppError::NotFound(_))));
 }
 
@@ -99,7 +94,7 @@ async fn a_held_text_cannot_be_written_until_it_is_released(db: PgPool) {
     assert_eq!(page.held_by.as_ref().map(|who| who.name.as_str()), Some("Cy"), "who held it first holds it");
     assert!(!page.can_write());
     assert_eq!(refusal(&world, proposal).await.as_deref(), Some("held"));
-    assert_eq!(conflict_code(world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(1))).await), "held");
+    assert_eq!(conflict_code(world.service.call(&world.ada, RestoreRevision { proposal, revision: 1 }).await), "held");
     world.service.call(&world.ada, HoldProposal { proposal, held: false }).await.unwrap();
     assert_eq!(refusal(&world, proposal).await, None);
 }
@@ -109,7 +104,7 @@ async fn restoring_a_revision_is_a_new_edit_that_makes_a_person_an_author(db: Pg
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let before = world.write(&world.ada, proposal, "Something else.").await;
-    world.service.call(&world.cy, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+    world.service.call(&world.cy, RestoreRevision { proposal, revision: 1 }).await.unwrap();
     assert_eq!(world.text(proposal).await, TEXT);
     assert!(world.service.rooms().read(proposal).await.unwrap().seq > before, "nothing is erased from the log");
     assert!(world.service.call(&world.cy, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().wrote);

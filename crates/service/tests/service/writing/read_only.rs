@@ -1,7 +1,9 @@
 //! Merged, closed and archived proposals refuse every change, and a refusal writes nothing.
 
 use api::designs::{ArchiveDesign, CreateProposal, GetDecision, RenameDesign};
-use api::proposals::{CloseProposal, GetProposal, HoldProposal, MergeProposal, ReadProposal, ReopenProposal, SendForReview};
+use api::proposals::{
+    CloseProposal, GetProposal, HoldProposal, MergeProposal, ReadProposal, ReopenProposal, RestoreRevision, SendForReview,
+};
 use api::reviews::{DismissReview, GetReviewBoard, WithdrawReview};
 use api::threads::{EditComment, ListThreads, React, Reply, ResolveThread, SetThreadKind, StartThread};
 use api::timelines::RestoreText;
@@ -46,7 +48,8 @@ async fn attempt_every_change(world: &World, populated: &PopulatedProposal) -> V
         ("send for review", service.call(ada, SendForReview::new(proposal, vec![bo.account.into()])).await.err()),
         ("hold", service.call(ada, HoldProposal { proposal, held: true }).await.err()),
         ("release", service.call(ada, HoldProposal { proposal, held: false }).await.err()),
-        ("restore", service.call(ada, RestoreText::new(proposal, ComparisonSide::Version(0))).await.err()),
+        ("put back", service.call(ada, RestoreRevision { proposal, revision: 1 }).await.err()),
+        ("restore", service.call(ada, RestoreText { proposal, text: ComparisonSide::Version(0) }).await.err()),
         ("merge", service.call(ada, MergeProposal::new(proposal, 1)).await.err()),
         ("close", service.call(ada, CloseProposal::new(proposal, "Done with it.")).await.err()),
         ("review", world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.err()),

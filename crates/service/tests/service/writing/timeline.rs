@@ -22,7 +22,6 @@ use testkit::world::{SLUG, TEXT, World, invalid_field};
 use time::{Duration, OffsetDateTime};
 
 mod restore;
-mod restore_names;
 
 /// A world with a manual clock.
 struct TimedWorld {
@@ -101,10 +100,7 @@ async fn the_timeline_lists_everything_in_order_and_each_point_has_its_text(db: 
     timed.advance();
     world.write(&world.di, proposal, "One. Two. Three.").await;
 
-    let mut lines = entries(world, proposal).await;
-    assert!(lines.windows(2).all(|two| two[0].at >= two[1].at), "newest first");
-    let deletion = lines.remove(4);
-    assert_eq!((deletion.kind, deletion.before), (TimelineKind::Deleted, Some(ComparisonSide::At(1))), "Ada replaced the first text");
+    let lines = entries(world, proposal).await;
     assert_eq!(
         sentences(&lines),
         ["Di made the latest edits", "Ada sent revision 1 for review", "Cy wrote", "Ada wrote", "Ada imported it as “Ledger”"]
@@ -116,6 +112,7 @@ async fn the_timeline_lists_everything_in_order_and_each_point_has_its_text(db: 
     assert_eq!(texts, [Some(ComparisonSide::Live), Some(ComparisonSide::Revision(1)), Some(second), Some(first), began]);
     let befores: Vec<_> = lines.iter().map(|line| line.before).collect();
     assert_eq!(befores, [Some(ComparisonSide::Revision(1)), Some(second), Some(first), began, None]);
+    assert!(lines.windows(2).all(|two| two[0].at >= two[1].at), "newest first");
     assert_eq!(text(world, proposal, first).await, "One.");
     assert_eq!(text(world, proposal, second).await, "One. Two.");
     assert!(text(world, proposal, ComparisonSide::At(1)).await.starts_with("Ledger"), "what it began with");
@@ -232,7 +229,7 @@ async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_v
     assert_eq!(sentences(&arrived), ["Latest", "brought amendment v2 into it", "Cy opened the proposal “Right”"]);
     assert_eq!((arrived[1].text, arrived[1].before), (Some(ComparisonSide::Version(2)), Some(ComparisonSide::Version(1))));
     assert_eq!(arrived[2].text, Some(ComparisonSide::Version(1)), "what it was forked from, though it stands on version 2 by now");
-    let back = world.service.call(&world.cy, RestoreText::new(right, ComparisonSide::Version(1))).await.unwrap();
+    let back = world.service.call(&world.cy, RestoreText { proposal: right, text: ComparisonSide::Version(1) }).await.unwrap();
     assert_eq!((world.text(right).await.as_str(), back.before.is_some()), (TEXT, true));
     let told = sentences(&entries(&world, right).await);
     assert_eq!(told[1], "Cy restored the text to the accepted text (v1)");

@@ -32,11 +32,11 @@ async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
     world.write(&world.cy, proposal, &TEXT.replace("twice", "often, they say")).await;
     let before = clients(&world, proposal).await;
     let cy: Vec<u64> = before.iter().copied().filter(|client| !ada.contains(client) && !brought.contains(client)).collect();
-    world.service.call(&world.di, RestoreText::new(proposal, ComparisonSide::At(1))).await.unwrap();
+    world.service.call(&world.di, RestoreText { proposal, text: ComparisonSide::At(1) }).await.unwrap();
     let di = new_clients(&world, proposal, &before).await;
     let passage: Vec<ClientSpan> = [(&brought, 10), (&ada, 20), (&cy, 30), (&di, 5), (&vec![7_u64], 1)]
         .into_iter()
-        .flat_map(|(clients, units)| clients.iter().map(move |client| ClientSpan { client: *client, clock: 0, units }))
+        .flat_map(|(clients, units)| clients.iter().map(move |client| ClientSpan { client: *client, units }))
         .collect();
     let wrote = world.service.call(&world.vi, GetPassageAuthors { proposal, passage: passage.clone() }).await.unwrap();
     let said: Vec<_> =
@@ -54,7 +54,7 @@ async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
     assert!(wrote[..4].iter().all(|part| part.since.is_some()) && wrote[4].since.is_none());
     let stranger = world.service.call(&world.eve, GetPassageAuthors { proposal, passage }).await;
     assert!(matches!(stranger, Err(AppError::NotFound(_))), "{stranger:?}");
-    let many = vec![ClientSpan { client: 1, clock: 0, units: 1 }; 10_001];
+    let many = vec![ClientSpan { client: 1, units: 1 }; 1_001];
     assert_eq!(invalid_field(world.service.call(&world.ada, GetPassageAuthors { proposal, passage: many }).await), "passage");
 }
 
@@ -72,7 +72,7 @@ async fn accepted_text_has_no_author_and_a_suggestion_names_suggester_and_accept
     let thread = world.suggest(fork, "twice", "once").await;
     world.service.call(&world.cy, AcceptSuggestion { thread, edition: 1 }).await.unwrap();
     let fresh = new_clients(&world, fork, &accepted).await;
-    let stretches = accepted.iter().chain(&fresh).map(|client| ClientSpan { client: *client, clock: 0, units: 2 }).collect();
+    let stretches = accepted.iter().chain(&fresh).map(|client| ClientSpan { client: *client, units: 2 }).collect();
     let wrote = world.service.call(&world.vi, GetPassageAuthors { proposal: fork, passage: stretches }).await.unwrap();
     assert_eq!(wrote.len(), 2, "{wrote:?}");
     let part = |how: fn(&TextOrigin) -> bool| wrote.iter().find(|part| how(&part.how)).unwrap();

@@ -50,6 +50,7 @@ export function startModelButtons(proposal: string): Extension {
     }),
     EditorView.theme({
       ".cm-start-model": { paddingBlockEnd: "0.5em", fontSize: "0.875rem" },
+      "@media print": { ".cm-start-model": { display: "none" } },
     }),
   ];
 }

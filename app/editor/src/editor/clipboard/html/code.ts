@@ -10,21 +10,13 @@ const LANGUAGE = /(?:\blanguage-|\blang-|\bhighlight-source-|\bbrush:\s*)([\w+#-
 const BREAK = "br, [data-stringify-type=paragraph-break]";
 
 export const codeRules: TurndownService.Plugin = (service) => {
-  service.addRule("code", {
-    filter: "code",
-    replacement: (_, node) => {
-      // The backticks of two pieces of code that touch would run together, so the first takes them all.
-      if (touches(node.previousSibling, node)) return "";
-      let text = textWithScripts(node);
-      for (let last: Node = node; touches(last, last.nextSibling); last = last.nextSibling!) text += textWithScripts(last.nextSibling!);
-      return inlineCode(text.replace(/\s+/g, " "));
-    },
-  });
+  service.addRule("code", { filter: "code", replacement: (_, node) => inlineCode(textWithScripts(node).replace(/\s+/g, " ")) });
   service.addRule("block of code", {
     filter: "pre",
     replacement: (_, node) => {
-      const inside = node.querySelector("code");
-      const text = textWithLineBreaks(inside && isAllOf(inside, node) ? inside : node).replace(/\u00a0/g, " ");
+      const [inside, ...more] = Array.from(node.querySelectorAll("code"));
+      // The block may also contain a copy button.
+      const text = textWithLineBreaks(inside && more.length === 0 ? inside : node).replace(/\u00a0/g, " ");
       const info = node.getAttribute("data-fence-info")?.replace(/[\s`]+/g, " ").trim();
       return `\n\n${fencedCode(text, info ?? languageOf([inside, node, node.parentElement]))}\n\n`;
     },
@@ -43,16 +35,6 @@ export function wrapPreformatted(body: Element): void {
   }
 }
 
-function touches(left: Node | null, right: Node | null): boolean {
-  return left?.nodeName === "CODE" && right?.nodeName === "CODE" && /\S$/.test(left.textContent!) && /^\S/.test(right.textContent!);
-}
-
-/** Whether a block has only its code, besides buttons and a line above with the language's name. */
-function isAllOf(code: Element, block: Element): boolean {
-  const [own, all] = [textWithLineBreaks(code).trim(), textWithLineBreaks(block).trim()];
-  return all.endsWith(own) && (all === own || all.slice(0, -own.length).trim().toLowerCase() === languageOf([code]));
-}
-
 /** Returns the language named by a class on one of the elements. */
 function languageOf(elements: readonly (Element | null | undefined)[]): string {
   const classes = elements.map((element) => element?.getAttribute("class") ?? "").join(" ");
@@ -60,8 +42,6 @@ function languageOf(elements: readonly (Element | null | undefined)[]): string {
 }
 
 function textWithLineBreaks(node: Node): string {
-  // It copies the code, and is no part of it.
-  if (node.nodeName === "BUTTON") return "";
   if (node.nodeType === 3 || /^SU[PB]$/.test(node.nodeName)) return textWithScripts(node);
   if (node.nodeType === 1 && (node as Element).matches(BREAK)) return "\n";
   const text = Array.from(node.childNodes).map(textWithLineBreaks).join("");

@@ -1,11 +1,9 @@
 /** HTML to Markdown conversion with Turndown, for pasted text and imported pages. Source-specific rules are in the files beside this one. */
 import TurndownService from "turndown";
 
-import { escapeLiteral, markLiteral } from "../../typing/markers/escapes/literal-signs.ts";
 import { codeRules } from "./code.ts";
 import { isBlock } from "./element.ts";
 import { emphasisRules, insertDelimiters } from "./emphasis.ts";
-import { closeFormulas, formulaRules } from "./formulas.ts";
 import { listRules } from "./lists.ts";
 import { tableRules } from "./tables.ts";
 
@@ -18,19 +16,31 @@ export function createConverter(linkRules: TurndownService.Plugin): (html: HTMLE
     // Slack puts these elements between paragraphs.
     blankReplacement: (_, node) => (isBlock(node) || node.getAttribute("data-stringify-type") === "paragraph-break" ? "\n\n" : ""),
   });
-  // A drawing's `title` and `desc` are not shown.
-  service.remove(({ localName }) => /^(script|style|title|desc|meta|link|noscript|template)$/.test(localName));
-  // Whether a sign needs a backslash depends on its whole block, so it is only marked here.
-  service.escape = (text) => markLiteral(text.replace(/[\ufdd0-\ufdef]/g, ""));
-  service.use([emphasisRules, codeRules, formulaRules, linkRules, tableRules, listRules, otherRules]);
-  return (html) => escapeLiteral(insertDelimiters(closeFormulas(service.turndown(html))).split(/(\n\n)(?=\S)/)).join("");
+  service.remove(["script", "style", "title", "meta", "link", "noscript", "template", "button"]);
+  // Icons and diagrams, whose text is not content.
+  service.remove(({ nodeName }) => nodeName.toLowerCase() === "svg");
+  const escapeAll = service.escape;
+  // Turndown over-escapes: negative numbers, spreadsheet formulas and names_with_underscores are not markup.
+  // It misses tags, character references and strikethrough.
+  service.escape = (text) =>
+    escapeAll(text)
+      .replace(/<(?=[a-z/!?])|&(?=#?\w+;)|~(?=~)|(?<=~)~/gi, "\\$&")
+      .replace(/^\\([-=])(?=[^\s=-])/, "$1")
+      .replace(/(?<=[\p{L}\p{N}])\\_(?=[\p{L}\p{N}])/gu, "_");
+  service.use([emphasisRules, codeRules, linkRules, tableRules, listRules, otherRules]);
+  return (html) => insertDelimiters(service.turndown(html));
 }
 
 function otherRules(service: TurndownService): void {
   service.addRule("heading", {
     filter: ["h1", "h2", "h3", "h4", "h5", "h6"],
     replacement: (text, { localName }) =>
-      text.trim() === "" ? "\n\n" : `\n\n${"#".repeat(Number(localName[1]))} ${text.trim().replace(/\s+/g, " ")}\n\n`,
+      text.trim() === ""
+        ? "\n\n"
+        : `\n\n${"#".repeat(Number(localName[1]))} ${text
+            .trim()
+            .replace(/\s+/g, " ")
+            .replace(/^(\d+)\\\./, "$1.")}\n\n`,
   });
   service.addRule("line break", {
     filter: "br",
@@ -43,25 +53,20 @@ function otherRules(service: TurndownService): void {
     filter: ["kbd", "sub", "sup"],
     replacement: (text, { localName }) => `<${localName}>${text}</${localName}>`,
   });
-  // Turndown would join a summary to the words that it unfolds.
-  service.addRule("folded text", { filter: ["details", "summary"], replacement: (text) => `\n\n${text.trim()}\n\n` });
-  service.addRule("quotation", { filter: "q", replacement: (text) => `“${text}”` });
-  service.addRule("words in a box", {
-    filter: ({ localName }) => /^(button|option|text|tspan)$/.test(localName),
-    replacement: (text, node) => (node.nextSibling?.nodeName === node.nodeName ? `${text.trim()} ` : text.trim()),
-  });
-  service.addRule("words in a field", {
-    filter: (node) => node.matches("input[value]") && !/^(checkbox|radio|hidden|password|range)$/i.test(node.getAttribute("type") ?? ""),
-    replacement: (_, node) => service.escape(node.getAttribute("value")!),
+  service.addRule("formula", {
+    filter: (node) => node.matches(".katex"),
+    replacement: (text, node) => {
+      // Not every browser copies the hidden annotation, so our formulas (`reader/blocks/formula.ts`) also carry their source in `data-tex`.
+      const source = node.closest("[data-tex]")?.getAttribute("data-tex") ?? node.querySelector("annotation")?.textContent;
+      if (!source) return text;
+      return node.parentElement?.matches(".katex-display") ? `\n\n$$\n${source.trim()}\n$$\n\n` : `$${source.trim()}$`;
+    },
   });
   service.addRule("callout", {
     filter: (node) => node.nodeName === "DIV" && CALLOUT.test(node.className),
     replacement: (text, node) => `\n\n${`[!${CALLOUT.exec(node.className)![1]!.toUpperCase()}]\n${text.trim()}`.replace(/^/gm, "> ")}\n\n`,
   });
-  service.addRule("title of a callout", {
-    filter: (node) => /\balert-title\b/.test(node.className) && CALLOUT.test(`alert-${node.textContent!.trim().toLowerCase()}`),
-    replacement: () => "",
-  });
+  service.addRule("title of a callout", { filter: (node) => /\balert-title\b/.test(node.className), replacement: () => "" });
 }
 
 /** Whether there is inline content on one side of a line break. */

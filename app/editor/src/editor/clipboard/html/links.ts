@@ -3,7 +3,6 @@ import type TurndownService from "turndown";
 
 import { designUrl, parseDesignName, designName } from "../../../markdown/references/names.ts";
 import { currentTeam } from "../../../base/session/teams.ts";
-import { LITERAL } from "../../typing/markers/escapes/literal-signs.ts";
 import { flattenBlocks } from "../cells.ts";
 import { markdownLink } from "../../../markdown/formatting/link.ts";
 
@@ -19,8 +18,8 @@ export const linkRules: TurndownService.Plugin = (service) => {
       const url = node.getAttribute("href") ?? "";
       // Headings often have icon-only anchor links.
       if (text.trim() === "" || !LINK_URL.test(url) || LOCAL_ANCHOR.test(toRelative(url))) return text;
-      if (isAutolinked(node.textContent ?? "", url)) return service.escape(node.textContent!.trim());
-      const line = writeLink(text, toRelative(url));
+      if (isAutolinked(node.textContent ?? "", url)) return node.textContent!.trim();
+      const line = markdownLink(flattenBlocks(text.trim()).replace(/\s*\n\s*/g, " "), toRelative(url));
       // Some pages wrap whole blocks in a link.
       return /^\n|\n$/.test(text) ? `\n\n${line}\n\n` : line;
     },
@@ -30,16 +29,10 @@ export const linkRules: TurndownService.Plugin = (service) => {
     replacement: (_, node) => {
       const [url, text] = [toRelative((node.getAttribute("src") ?? "").replace(/\s/g, "")), service.escape(node.getAttribute("alt") ?? "")];
       if (node.matches(".emoji, [data-stringify-emoji]")) return node.getAttribute("data-stringify-emoji") ?? text;
-      return PICTURE_URL.test(url) ? `!${writeLink(text, url)}` : text;
+      return PICTURE_URL.test(url) ? `!${markdownLink(text, url)}` : text;
     },
   });
 };
-
-/** Writes a link around converted words, on one line. A bracket or a backslash among them could end it early. */
-export function writeLink(words: string, url: string): string {
-  const line = flattenBlocks(words.trim()).replace(/\s*\n\s*/g, " ");
-  return markdownLink(line.replace(new RegExp(`([[\\]\\\\])${LITERAL}`, "g"), "\\$1"), url);
-}
 
 function toRelative(url: string): string {
   return url.startsWith(`${location.origin}/`) ? url.slice(location.origin.length) : url;

@@ -1,11 +1,10 @@
 /** Turndown rules for lists and tasks. */
 import type TurndownService from "turndown";
 
-import { LITERAL } from "../../typing/markers/escapes/literal-signs.ts";
 import { inlineStyle } from "./element.ts";
 
 /** Notion writes checkboxes as text. */
-const CHECKBOX = new RegExp(`^\\[${LITERAL}?([ x])\\]${LITERAL}?(?:\\s+|$)`, "i");
+const CHECKBOX = /^\\?\[([ x])\\?\](?:\s+|$)/i;
 /** An indent that nests an item under either kind of marker. */
 const NESTED_INDENT = 3;
 

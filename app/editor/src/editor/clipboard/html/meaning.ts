@@ -2,11 +2,10 @@
 import { codePoint } from "dingbat-to-unicode";
 
 import { isBlock } from "./element.ts";
-import { FORMULA, replaceFormula } from "./formulas.ts";
 import { type Style, setStyle, styleOf } from "./styles.ts";
 
 /** What was left out. */
-export type Omission = "hidden" | "deletion" | "comment" | "formula";
+export type Omission = "hidden" | "deletion" | "comment";
 
 /** Tracked deletions, of Word and of Word for the web. */
 const DELETION = '.msoDel, del[cite^="mailto:"], .TrackChangeTextDeletion';
@@ -21,14 +20,12 @@ interface Inherited {
   isInvisible: boolean;
   isStruck: boolean;
   isScript: boolean;
-  /** Whether the line ends in its text are shown. Null in code, which has its own rule. */
-  keepsLines: boolean | null;
 }
 
-/** Removes what was not shown, and spells out formulas, superscripts, subscripts, strike-through, line ends and the letters of symbol fonts. */
+/** Removes what was not shown, and spells out superscripts, subscripts, strike-through and the letters of symbol fonts. */
 export function keepMeaning(body: Element): Set<Omission> {
   const omissions = new Set<Omission>();
-  visitChildren(body, { font: "", isInvisible: false, isStruck: false, isScript: false, keepsLines: false }, omissions);
+  visitChildren(body, { font: "", isInvisible: false, isStruck: false, isScript: false }, omissions);
   return omissions;
 }
 
@@ -45,19 +42,12 @@ function visitChildren(parent: Element, inherited: Inherited, omissions: Set<Omi
     node.nodeValue = inherited.isInvisible ? "" : fromSymbolFont(node.nodeValue!, inherited.font);
     if (inherited.isInvisible) omissions.add("hidden");
     else if (inherited.isStruck) wrap([node], "s");
-    if (inherited.keepsLines) breakLines(node);
   }
 }
 
-function breakLines(text: ChildNode): void {
-  const [first = "", ...later] = text.nodeValue!.split("\n");
-  text.nodeValue = first;
-  for (const line of later.reverse()) text.after(text.ownerDocument!.createElement("br"), line);
-}
-
 function visitElement(element: Element, outer: Inherited, omissions: Set<Omission>): void {
-  // A checkbox that is drawn is hidden on purpose.
-  if (element.matches("input")) return;
+  // A formula's source is hidden on purpose, and so is a checkbox that is drawn.
+  if (element.matches(".katex, input")) return;
   const style = styleOf(element);
   const isInvisible = /^(hidden|collapse)$/.test(style.get("visibility") ?? (outer.isInvisible ? "hidden" : ""));
   const omission = omissionOf(element, style) ?? (isInvisible && element.nodeName === "IMG" ? "hidden" : null);
@@ -66,18 +56,12 @@ function visitElement(element: Element, outer: Inherited, omissions: Set<Omissio
     element.remove();
     return;
   }
-  if (element.matches(FORMULA)) {
-    if (!replaceFormula(element)) omissions.add("formula");
-    return;
-  }
   const script = outer.isScript ? null : scriptOf(element, style);
   const isStruck = takeStrike(element, style) || outer.isStruck;
   const font = (style.get("font-family") ?? element.getAttribute("face") ?? outer.font).replace(/["']|,.*/gs, "").trim();
   const isCode = element.matches("code, pre");
   const isScript = outer.isScript || script !== null || element.matches("sup, sub");
-  const spacing = style.get("white-space-collapse") ?? style.get("white-space");
-  const keepsLines = isCode || outer.keepsLines === null ? null : spacing ? /^(pre|break-spaces)/.test(spacing) : outer.keepsLines;
-  visitChildren(element, { font, isInvisible, isStruck: isStruck && !isCode, isScript, keepsLines }, omissions);
+  visitChildren(element, { font, isInvisible, isStruck: isStruck && !isCode, isScript }, omissions);
   if (script) wrap(Array.from(element.childNodes), script);
   if (isStruck && element.nodeName === "CODE") wrap([element], "s");
 }

@@ -4,7 +4,7 @@ import { fontOf, isCodeStyle, MONOSPACE } from "./office.ts";
 import { styleOf } from "./styles.ts";
 
 /** What has a rule of its own, or is no text. */
-const OPAQUE = "br, img, input, code, kbd, svg, script, noscript, template, button, [data-tex], [data-note-reference]";
+const OPAQUE = "br, img, input, code, kbd, svg, script, noscript, template, button, .katex, [data-note-reference]";
 
 /** How a piece of text is set. */
 interface Setting {

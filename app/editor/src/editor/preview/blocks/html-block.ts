@@ -6,7 +6,6 @@ import { decodeEntities, ENTITY, type Tag } from "../../../markdown/elements/htm
 import { hasElement, type HtmlElement, type HtmlNode, type HtmlText } from "../../../markdown/elements/html-tree.ts";
 import { addressOf } from "../../../markdown/elements/picture.ts";
 import { createEl, setAttrs } from "../../../base/dom/dom.ts";
-import { directionOf, hasRtl } from "../../../base/text/script.ts";
 import { HeightCache } from "./heights.ts";
 import { elementFor, textWithEmoji, type BlockSource } from "./html-element.ts";
 import type { Lookups } from "../lookups.ts";
@@ -43,16 +42,9 @@ export class HtmlBlock extends RenderedBlock {
     // Wide tables scroll, so they must be focusable.
     if (isTable) setAttrs(box, { tabindex: "0", role: "group", "aria-label": "Table" });
     box.append(...this.nodes.flatMap((node) => render(this, node, false)));
-    if (hasRtl(this.source)) followLetters(box);
     heights.measure(view, box, this.source);
     return box;
   }
-}
-
-/** Gives each block the direction of most of its letters, unless it has a `dir` or takes that of an element or list around it. */
-function followLetters(box: HTMLElement): void {
-  const blocks = ":is(div, p, table, caption, td, th, ul, ol, dl, dt, dd, h1, h2, h3, h4, h5, h6, blockquote):not([dir], [dir] *, li *)";
-  for (const element of box.querySelectorAll<HTMLElement>(blocks)) element.dir = directionOf(element.textContent) ?? "";
 }
 
 function render(block: BlockSource, node: HtmlNode, isCode: boolean): Node[] {

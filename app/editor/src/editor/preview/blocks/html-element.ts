@@ -1,5 +1,4 @@
 /** Creates the elements and text of allowed HTML. Only the attributes that are read here reach the page, and no address does. */
-import { directionOfTag } from "../../../markdown/elements/declared-direction.ts";
 import { emojiIn } from "../../../markdown/elements/emoji.ts";
 import { decodeEntities, type Tag } from "../../../markdown/elements/html-tags.ts";
 import { addressOf, pictureOfTag } from "../../../markdown/elements/picture.ts";
@@ -24,8 +23,6 @@ export function elementFor({ lookups }: BlockSource, name: string, tag: Tag, add
   const { attributes } = tag;
   const align = ALIGNS.get(attributes.get("align")?.toLowerCase() ?? "");
   if (align) element.classList.add(align);
-  const direction = directionOfTag(tag);
-  if (direction) element.dir = direction;
   if (name === "a" && attributes.has("href"))
     Object.assign(element, { className: "cm-link", title: decodeEntities(attributes.get("href")!) });
   if (element instanceof HTMLOListElement) element.start = parseInt(attributes.get("start") ?? "", 10) || 1;

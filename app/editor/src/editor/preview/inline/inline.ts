@@ -1,7 +1,7 @@
 /** The inline preview: decorations for the visible text, rebuilt when the text, tree, viewport, selection or marks change. */
 import { syntaxTree } from "@codemirror/language";
 import { RangeSet, type Line, type Range } from "@codemirror/state";
-import { Decoration, Direction, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
+import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 
 import { observeComposition } from "../../basics/input-method.ts";
 import { isRevealed, revealedSelection } from "../../basics/focus.ts";
@@ -14,7 +14,6 @@ import { BreakWidget, LabelWidget, CheckboxWidget } from "./widgets.ts";
 class InlinePreview {
   decorations: DecorationSet = RangeSet.empty;
   atomic: DecorationSet = RangeSet.empty;
-  isolates: DecorationSet = RangeSet.empty;
   /** Whether a rebuild was skipped during IME composition. */
   needsRebuild = false;
 
@@ -27,7 +26,6 @@ class InlinePreview {
     if (update.view.composing) {
       this.decorations = this.decorations.map(update.changes);
       this.atomic = this.atomic.map(update.changes);
-      this.isolates = this.isolates.map(update.changes);
       this.needsRebuild = true;
     } else if (this.needsRebuild || isStale(update)) {
       this.#build(update.view);
@@ -39,19 +37,17 @@ class InlinePreview {
     const { state } = view;
     const ranges: Range<Decoration>[] = [];
     const atomic: Range<Decoration>[] = [];
-    const isolates: Range<Decoration>[] = [];
     for (const { from, to } of view.visibleRanges) {
       for (const piece of scan(state, from, to, (a, b) => isRevealed(state, a, b))) {
         const range = decorate(piece, view);
         if (!range) continue;
-        (piece.kind === "isolate" ? isolates : ranges).push(range);
+        ranges.push(range);
         if (piece.kind === "hide" && piece.atomic) atomic.push(range);
         if (piece.kind === "line" && CODE.test(piece.class)) ranges.push(...notASample(state.doc.lineAt(piece.from)));
       }
     }
     this.decorations = Decoration.set(ranges, true);
     this.atomic = Decoration.set(atomic, true);
-    this.isolates = Decoration.set(isolates, true);
   }
 }
 
@@ -68,7 +64,6 @@ function isStale(update: ViewUpdate): boolean {
 }
 
 const hidden = Decoration.replace({});
-const isolate = Decoration.mark({ attributes: { dir: "ltr" }, bidiIsolate: Direction.LTR });
 const CODE = /\bcm-(code|inline-code|maths-source|html|front-matter)\b/;
 
 /** CodeMirror estimates all unseen heights from any line of bare text that is no longer than this. */
@@ -93,8 +88,6 @@ function decorate(piece: Piece, view: EditorView): Range<Decoration> | null {
       const attributes = { ...spellcheckAttributes(piece.class), ...(piece.title !== undefined && { title: piece.title }) };
       return Decoration.mark({ class: piece.class, attributes }).range(piece.from, piece.to);
     }
-    case "isolate":
-      return isolate.range(piece.from, piece.to);
     case "hide":
       return hidden.range(piece.from, piece.to);
     case "label":
@@ -116,9 +109,6 @@ export const inlinePreview = ViewPlugin.fromClass(InlinePreview, {
   decorations: (plugin) => plugin.decorations,
   provide: (plugin) => [
     EditorView.atomicRanges.of((view) => view.plugin(plugin)?.atomic ?? RangeSet.empty),
-    // Outside all other marks, because the pieces of a split isolate would change places.
-    EditorView.outerDecorations.of((view) => view.plugin(plugin)?.isolates ?? RangeSet.empty),
-    EditorView.bidiIsolatedRanges.of((view) => view.plugin(plugin)?.isolates ?? RangeSet.empty),
     // There may be no further update for a long time after a composition ends.
     observeComposition({ end: (view) => void (view.plugin(plugin)?.needsRebuild && view.dispatch({})) }),
   ],

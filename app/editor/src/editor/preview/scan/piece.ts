@@ -13,8 +13,6 @@ export type Piece =
   | { kind: "line"; from: number; class: string }
   /** A class on a range. */
   | { kind: "mark"; from: number; to: number; class: string; title?: string }
-  /** A range that runs from left to right, whatever is around it. */
-  | { kind: "isolate"; from: number; to: number }
   /** Hidden markup. The caret skips it if `atomic` is set. */
   | { kind: "hide"; from: number; to: number; atomic?: boolean }
   /** A task's checkbox. `marker` is the offset of the character between its brackets. */

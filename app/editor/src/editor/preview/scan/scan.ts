@@ -4,7 +4,6 @@ import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
 import { spellOut } from "../../../markdown/invisible/find.ts";
-import { mayRunRtl } from "../../../markdown/elements/declared-direction.ts";
 import { isDefined } from "../../../markdown/elements/definitions.ts";
 import { HEADING_ID } from "../../../markdown/anchors/heading-id.ts";
 import { decodeEntities } from "../../../markdown/elements/html-tags.ts";
@@ -12,7 +11,7 @@ import { isStyled } from "../../../markdown/highlight/long-lines.ts";
 import { isMention } from "../../../markdown/references/names.ts";
 import { anchorsOf, hidesMark } from "../blocks/marked.ts";
 import { scanCode } from "./scan-code.ts";
-import { LineDirections } from "./scan-direction.ts";
+import { scanDirection } from "./scan-direction.ts";
 import { scanEmoji } from "./scan-emoji.ts";
 import { HtmlTags } from "./scan-html.ts";
 import { ListLines } from "./scan-list.ts";
@@ -27,23 +26,21 @@ export function scan(state: EditorState, from: number, to: number, touched: Scan
   const marked = (start: number, end: number): boolean => anchors.some((anchor) => hidesMark(anchor, start, end));
   const found: ScanContext = { state, from, to, touched, marked, pieces: [] };
   const [lists, tags] = [new ListLines(found), new HtmlTags(found)];
-  const directions = mayRunRtl(state.doc) ? new LineDirections(found) : null;
   syntaxTree(state).iterate({
     from,
     to,
     enter: (node) => {
-      directions?.enter(node);
+      scanDirection(found, node);
       if (lists.enter(node)) return undefined;
       if (tags.enter(node)) return false;
       return RULES[node.name]?.(found, node);
     },
     leave: (node) => lists.leave(node),
   });
-  directions?.finish();
   lists.finish();
   tags.finish();
   scanEmoji(found);
-  return found.pieces.filter(({ kind, from }) => (kind !== "mark" && kind !== "hide" && kind !== "isolate") || isStyled(state.doc, from));
+  return found.pieces.filter(({ kind, from }) => (kind !== "mark" && kind !== "hide") || isStyled(state.doc, from));
 }
 
 /** Handles a node. Returning false skips its children. */

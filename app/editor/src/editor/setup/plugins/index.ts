@@ -22,8 +22,7 @@ import { moveLineKeys } from "../../moves/move-lines.ts";
 import { startModelButtons } from "../../architecture/start-model/button.ts";
 import { brokenLinks } from "../../links/broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
-import { printAsRead } from "../../print/print-as-read.ts";
-import { followHeadings } from "../../links/follow-headings.ts";
+import { printWhole } from "../../preview/print.ts";
 import { designLinks } from "../../links/design-links.ts";
 import { loadLookups } from "../../preview/load-lookups.ts";
 import { menuStyle } from "../../controls/menu-style.ts";
@@ -62,10 +61,9 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText; emit?:
     visibleSearch,
     drawnMarks(source?.proposal ?? null),
     formattedSuggestions,
-    printAsRead(source),
+    printWhole,
     designLinks,
     brokenLinks,
-    source ? followHeadings(source.shared) : [],
     tableEditing,
     // The ticks' positions are read before a table's repair can move them.
     source ? [fixCrossedTicks(source.shared), reconcileTables(source.shared)] : [],

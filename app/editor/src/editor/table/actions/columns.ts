@@ -65,7 +65,7 @@ export function insertColumn(side: 0 | 1): TableAction {
   return (grid, { row, column }) => {
     const at = Math.min(column + side, grid.width);
     const changes = editRows(grid, { has: at, opens: at === 0, closes: at }, ({ cells }, number) => {
-      // A new last column takes the cells that a row had too many.
+      // A new last column shows the cells that a row had too many.
       if (at === grid.width && cells.length > at) return [];
       return { from: cells[at]?.outer.from ?? cells[at - 1]!.outer.to + 1, insert: number === RULE ? RULE_CELL : EMPTY_CELL };
     });

@@ -84,7 +84,7 @@ function withDelimiter(rows: string[], { header, delimiter }: NonNullable<Head>,
   return [...rows.slice(0, at), splitRow(old).length === columns ? old : `|${" --- |".repeat(columns)}`, ...rows.slice(at)];
 }
 
-/** Adds columns to the header, because GitHub does not show the cells beyond it. */
+/** Adds columns to the header, because cells beyond it are not shown. */
 function widen(head: Head, rows: readonly string[]): ChangeSpec[] {
   if (!head) return [];
   const missing = Math.max(...rows.map((row) => splitRow(row).length)) - splitRow(contentOf(head.header.text)).length;

@@ -4,7 +4,6 @@ import { Decoration } from "@codemirror/view";
 
 import { BreakWidget } from "../../preview/inline/widgets.ts";
 import { isSourceRow, shownRange } from "../caret.ts";
-import { type BlockDirection, blockDirection } from "../../../markdown/elements/block-direction.ts";
 import { type Cell, signsIn, type TextRange } from "../../../markdown/table/cells.ts";
 import { type CellPosition, type Grid, RULE } from "../../../markdown/table/grid.ts";
 import { HiddenWidget, MissingCellWidget } from "./widgets.ts";
@@ -25,7 +24,6 @@ export interface RowContext {
   caret: CellPosition | null;
   /** Where suggestions begin and end, in order. */
   suggested: readonly number[];
-  table: BlockDirection;
 }
 
 const hidden = Decoration.replace({ widget: new HiddenWidget() });
@@ -42,20 +40,21 @@ const AROUND_WIDGETS = { endSide: Decoration.widget({ widget: new HiddenWidget()
 const AROUND_PIPE = { endSide: hidden.endSide };
 
 export function drawRow(context: RowContext, number: number, into: Drawing): void {
-  const { state, grid, widths, caret, table } = context;
+  const { state, grid, widths, caret } = context;
   const line = grid.line(number);
   if (isSourceRow(state, grid, number)) return void into.inner.push(sourceLine.range(line.from));
   if (number === RULE) return void into.inner.push(ruleLine.range(line.from), hidden.range(line.from, line.to));
   const row = grid.row(number);
   const hasCaret = caret?.row === number;
   // The row says which cell has the caret. A class on the cell would replace the cell's element in the middle of a click.
+  const extra = Math.max(0, row.cells.length - grid.width);
   const { from: start, to: end } = state.selection.main;
   // Selected empty cells have no text to highlight.
   const selected = row.cells.flatMap((cell, column) => {
     const isSelected = start <= cell.from && cell.to <= end && (start < cell.outer.from || end > cell.outer.to);
     return isSelected ? `; --tint-${column}: var(--selected)` : [];
   });
-  const style = `grid-template-columns: var(--suggested-columns, ${widths})${selected.join("")}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
+  const style = `grid-template-columns: var(--suggested-columns, ${widths}); --extra: ${extra}${selected.join("")}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
   const name = `cm-row${number === 0 ? " cm-row-head" : ""}${hasCaret && caret.column >= row.cells.length ? " cm-row-waits" : ""}`;
   into.inner.push(Decoration.line({ class: name, attributes: { role: "row", style } }).range(line.from));
   let from = line.from;
@@ -66,9 +65,7 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
   row.cells.forEach((cell, column) => {
     const isLast = column === row.cells.length - 1;
     const to = isLast ? row.to : cell.outer.to + 1;
-    const dir = blockDirection(state, cell, table);
-    const attributes = { ...cellAttributes(grid, { row: number, column }), ...(dir !== table.direction && { dir }) };
-    const mark = Decoration.mark({ inclusive: true, attributes });
+    const mark = Decoration.mark({ inclusive: true, attributes: cellAttributes(grid, { row: number, column }) });
     into.cells.push(Object.assign(mark, shownRange(state, cell).to < to ? AROUND_PIPE : AROUND_WIDGETS).range(from, to));
     drawCell(context, cell, { from, to }, into);
     from = to;
@@ -112,6 +109,6 @@ function cellAttributes(grid: Grid, { row, column }: CellPosition): Record<strin
     class: `cm-cell${align === undefined ? " cm-cell-extra" : align ? ` cm-cell-${align}` : ""}`,
     role: row === 0 ? "columnheader" : "cell",
     style: `outline: var(--ring-${column}); --caret: var(--ring-${column}); grid-column: var(--at-${column}); background-image: var(--tint-${column})`,
-    ...(align === undefined && { title: "This cell has no heading, so GitHub would not show it. Add a column to give it one." }),
+    ...(align === undefined && { title: "Readers do not see this cell. Add a column to show it." }),
   };
 }

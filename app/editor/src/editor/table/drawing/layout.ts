@@ -5,7 +5,7 @@ import { BlockWrapper, Decoration, type DecorationSet, EditorView, ViewPlugin, t
 
 import { hasFocus } from "../../basics/focus.ts";
 import { suggestedEdits } from "../../preview/blocks/marked.ts";
-import { blockDirection, outermost } from "../../../markdown/elements/block-direction.ts";
+import { isRtl } from "../../preview/scan/scan-direction.ts";
 import { caretCell } from "../caret.ts";
 import type { TextRange } from "../../../markdown/table/cells.ts";
 import { type Drawing, drawRow } from "./draw-row.ts";
@@ -69,14 +69,14 @@ class GridLayout {
     }
   }
 
-  #shapeOf(grid: Grid, columns: number): Shape {
+  #shapeOf(grid: Grid): Shape {
     const rule = grid.doc.lineAt(grid.line(0).to + 1);
     let shape = this.#shapes.find(({ at }) => rule.from <= at && at <= rule.to);
     if (!shape) {
       shape = { at: 0, id: ++this.#lastId, columns: 0, widths: [] };
       this.#shapes.push(shape);
     }
-    if (shape.columns !== columns) Object.assign(shape, { at: rule.to, columns, widths: columnWidths(grid, columns) });
+    if (shape.columns !== grid.width) Object.assign(shape, { at: rule.to, columns: grid.width, widths: columnWidths(grid) });
     return shape;
   }
 
@@ -89,22 +89,23 @@ class GridLayout {
     this.#suggested = grids.length > 0 ? suggestedNearWindow(view) : [];
     this.#hasOverlay = false;
     for (const grid of grids) {
+      const { id, widths } = this.#shapeOf(grid);
       const caret = hasFocus(state) && !state.readOnly && grid.from <= head && head <= grid.to ? caretCell(state, grid) : null;
       const [first, last] = [
         state.doc.lineAt(Math.max(grid.from, view.viewport.from)),
         state.doc.lineAt(Math.min(grid.to, view.viewport.to)),
       ];
-      const around = outermost(state, grid.from);
-      const dir = blockDirection(state, grid.line(0), around);
-      const rows = Array.from({ length: last.number - first.number + 1 }, (_, at) => grid.rowAt(state.doc.line(first.number + at).from));
-      // As in Read, a table is as wide as its widest row.
-      const { id, widths } = this.#shapeOf(grid, Math.max(grid.width, ...rows.map((row) => grid.row(row).cells.length)));
-      const context = { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested, table: { ...around, direction: dir } };
-      for (const row of rows) drawRow(context, row, drawing);
+      for (let line = first.number; line <= last.number; line++) {
+        drawRow(
+          { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested },
+          grid.rowAt(state.doc.line(line).from),
+          drawing,
+        );
+      }
       const overlay = state.facet(gridOverlay).flatMap((draw) => draw(state, grid, { from: first.from, to: last.to }, widths));
       drawing.inner.push(...overlay);
       this.#hasOverlay ||= overlay.length > 0;
-      const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir };
+      const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir: isRtl(grid.line(0).text) ? "rtl" : "ltr" };
       boxes.push(BlockWrapper.create({ tagName: "div", attributes }).range(first.from, last.to));
     }
     this.cells = Decoration.set(drawing.cells, true);

@@ -3,7 +3,7 @@ import { EditorView } from "@codemirror/view";
 
 import { tokens } from "../../basics/editor-theme.ts";
 
-const { BORDER } = tokens;
+const { BORDER, MUTED } = tokens;
 const LINE = `1px solid ${BORDER}`;
 const SELECTED = "color-mix(in oklch, var(--focus) 14%, transparent)";
 
@@ -15,6 +15,8 @@ export const gridStyle = EditorView.theme({
     display: "grid",
     gridAutoFlow: "column",
     gridAutoColumns: "8em",
+    // Cells beyond the header stick out, so that the others stay in their columns.
+    marginInlineEnd: "calc(-8em * var(--extra))",
     paddingBlock: "0",
     fontSize: "max(0.9375em, var(--size-least))",
     lineHeight: "1.55",
@@ -35,18 +37,17 @@ export const gridStyle = EditorView.theme({
     outlineOffset: "-2px",
     cursor: "text",
   },
-  // A cell that runs against its table has its sides swapped.
-  ".cm-cell[dir]": { borderInlineStart: LINE, borderInlineEnd: "none" },
-  ".cm-cell:nth-child(1 of .cm-cell)": { borderInline: LINE },
+  ".cm-cell:nth-child(1 of .cm-cell)": { borderInlineStart: LINE },
   ".cm-row-head > .cm-cell": { borderBlockStart: LINE, backgroundColor: "var(--surface-sunken)", fontWeight: "600" },
   ".cm-cell > .tok-string2": { color: "inherit" },
   ".cm-cell-centre": { textAlign: "center" },
   ".cm-cell-right": { textAlign: "end", fontVariantNumeric: "tabular-nums" },
-  ".cm-cell-extra": { marginBlockStart: "-1px", borderBlockStart: LINE, borderStyle: "dashed dashed dashed none" },
+  ".cm-cell-extra": { borderStyle: "none dashed dashed none", color: MUTED },
   // A missing cell has no text for the browser's caret, so a caret is drawn.
   ".cm-row-waits": { caretColor: "transparent" },
   ".cm-cell-missing::before": { content: '"\\200b"', borderInlineStart: "var(--caret)" },
   // The box would cut off a colleague's name above the header.
   ".cm-grid .cm-line.cm-row .cm-other-name": { insetBlock: "auto calc(100% - 1px)" },
   ".cm-grid .cm-line.cm-row-head .cm-other-name": { insetBlock: "calc(100% - 3px) auto" },
+  "@media print": { ".cm-grid": { overflow: "visible" } },
 });

@@ -15,12 +15,10 @@ const LONGEST_WORD = 18;
 const LONGEST = 36;
 
 /** Returns the tracks of the table's `grid-template-columns`. */
-export function columnWidths(grid: Grid, columns: number): string[] {
+export function columnWidths(grid: Grid): string[] {
   const step = Math.ceil(grid.height / SAMPLE);
   const rows = Array.from({ length: Math.ceil(grid.height / step) }, (_, at) => grid.row(at * step));
-  return Array.from({ length: columns }, (_, column) =>
-    columnWidth(rows.flatMap(({ cells }) => (cells[column] ? grid.text(cells[column]) : []))),
-  );
+  return grid.aligns.map((_, column) => columnWidth(rows.flatMap(({ cells }) => (cells[column] ? grid.text(cells[column]) : []))));
 }
 
 export function columnWidth(cells: readonly string[]): string {

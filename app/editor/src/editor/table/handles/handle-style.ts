@@ -79,4 +79,5 @@ export const handleStyle = EditorView.theme({
     // The window does not end at the keyboard, so a menu would open under it.
     ".cm-grid-tools .menu": { positionArea: "none", inset: "auto auto calc(var(--grid-keyboard) + 48px) 8px", margin: "4px 0" },
   },
+  "@media print": { ".cm-grid-tools.cm-grid-tools": { display: "none" } },
 });

@@ -147,7 +147,6 @@ const overlay = gridOverlay.of((state, grid, window, ownWidths) => {
   if (suggestions.length === 0) return [];
   const tracks = tracksOf(grid, suggestions);
   const widths = tracks.map(({ column, of }) => (of ? columnWidth(of.rows.map(({ other }) => other?.[column] ?? "")) : ownWidths[column]));
-  widths.push(...ownWidths.slice(grid.width));
   const ranges: Range<Decoration>[] = [];
   for (let row = Math.max(0, grid.rowAt(window.from)); row <= Math.max(0, grid.rowAt(window.to)); row++) {
     ranges.push(...new RowPainter(state, grid, tracks, row).paint(suggestions, rest, widths.join(" ")).ranges);

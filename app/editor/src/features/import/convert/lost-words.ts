@@ -2,7 +2,7 @@
 
 const WORD = /[\p{L}\p{N}]+/gu;
 /** What a browser does not show as words, and what Markdown writes with other signs. */
-const NO_WORDS = "script, style, title, template, noscript, noframes, svg, [data-tex], [class*=alert-title], [data-style*=mso-list]";
+const NO_WORDS = "script, style, title, template, noscript, noframes, svg, .katex, [class*=alert-title], [data-style*=mso-list]";
 const MAX_NAMED = 8;
 
 /** Returns a warning, or nothing. */

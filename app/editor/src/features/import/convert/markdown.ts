@@ -1,8 +1,9 @@
 /** Writes a cleaned page as Markdown. Unlike in pasted text, relative addresses stay, because their files come along. */
 import type TurndownService from "turndown";
 
+import { flattenBlocks } from "../../../editor/clipboard/cells.ts";
 import { createConverter } from "../../../editor/clipboard/html/converter.ts";
-import { writeLink } from "../../../editor/clipboard/html/links.ts";
+import { markdownLink } from "../../../markdown/formatting/link.ts";
 
 /** Any scheme but these would run or open something on the reader's machine. */
 const OTHER_SCHEME = /^(?!https?:|mailto:)[a-z][a-z\d+.-]*:/i;
@@ -29,17 +30,19 @@ function archiveRules(service: TurndownService): void {
       if (node.hasAttribute("data-anchor")) return `<a name="${node.getAttribute("data-anchor")}"></a>`;
       const address = addressIn(node, "href");
       if (address === "" || text.trim() === "") return text;
-      if (node.textContent?.trim() === address && /^https?:.*[\w/]$/.test(address)) return service.escape(address);
-      return writeLink(text, address);
+      if (node.textContent?.trim() === address && /^https?:.*[\w/]$/.test(address)) return address;
+      return markdownLink(flattenBlocks(text.trim()).replace(/\s*\n\s*/g, " "), address);
     },
   });
   service.addRule("picture", {
     filter: "img",
     replacement: (_, node) => {
       const [address, words] = [addressIn(node, "src"), service.escape((node.getAttribute("alt") ?? "").replace(/\s+/g, " ").trim())];
-      return address === "" ? words : `!${writeLink(words, address)}`;
+      return address === "" ? words : `!${markdownLink(words, address)}`;
     },
   });
+  // Turndown would join a summary to the words that it unfolds.
+  service.addRule("folded text", { filter: ["details", "summary"], replacement: (text) => `\n\n${text.trim()}\n\n` });
   service.addRule("footnote", {
     filter: (node) => node.hasAttribute("data-note"),
     replacement: (text, node) => `\n\n[^${Number(node.getAttribute("data-note"))}]: ${text.trim().replace(/\n(?=.)/g, "\n    ")}\n\n`,

@@ -1,5 +1,4 @@
 /** A page on its way from HTML to Markdown, and the steps that all sources share. */
-import { FORMULA_LOST } from "../../../editor/clipboard/html/formulas.ts";
 import { textWithScripts } from "../../../editor/clipboard/html/scripts.ts";
 import { takeSheets } from "../../../editor/clipboard/html/styles.ts";
 import type { Properties } from "../read/archive.ts";
@@ -26,7 +25,6 @@ export const OMISSIONS = {
   hidden: "Its hidden text was left out.",
   deletion: "Its tracked changes were taken as accepted.",
   comment: COMMENTS_LOST,
-  formula: FORMULA_LOST,
 };
 
 /** Matches every heading. */

@@ -63,11 +63,7 @@ export function drawChange(both: HTMLElement, actions: DiagramActions): ShownDia
     for (const each of [near, ...sides]) each.stop();
     restore();
   };
-  const showAll = async (): Promise<void> => {
-    if (turn === 0) await show();
-    await Promise.all(sides.map((side) => side.show()));
-  };
-  return { source: both, show: showAll, stop };
+  return { source: both, show: () => turn === 0 && show(), stop };
 }
 
 async function check(source: string, listed: Part[]): Promise<{ drawn: Drawn; parts: DrawnPart[] } | null> {

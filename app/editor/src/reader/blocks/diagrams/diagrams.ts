@@ -1,13 +1,14 @@
 /** Draws the diagrams of a rendered text. Only a text that has one loads this code. */
 import { adoptStyles } from "../../../base/dom/style-sheet.ts";
-import { canGrowSafely, type Enhanced, MAX_IDLE_RENDERS } from "../enhance.ts";
+import { canGrowSafely, MAX_IDLE_RENDERS } from "../enhance.ts";
 import { runWhenIdle } from "../../../base/dom/idle.ts";
 import { drawChange } from "./change.ts";
 import type { DiagramActions } from "./pointing.ts";
 import { drawInPlace, offerModelParts } from "./single.ts";
 import { STYLE } from "./style.ts";
 
-export function drawDiagrams(root: HTMLElement, actions: DiagramActions, idleDelay?: number): Enhanced {
+/** Returns a cleanup function. */
+export function drawDiagrams(root: HTMLElement, actions: DiagramActions): () => void {
   adoptStyles("diagram-parts", STYLE);
   const all = (selector: string): HTMLElement[] => [...root.querySelectorAll<HTMLElement>(selector)];
   const drawn = all("[data-change], .mermaid-source:not([data-change] *)").map((source) =>
@@ -20,13 +21,9 @@ export function drawDiagrams(root: HTMLElement, actions: DiagramActions, idleDel
         () =>
           canGrowSafely(source) && show(),
     ),
-    idleDelay,
   );
-  return {
-    finish: () => Promise.allSettled(drawn.map(({ show }) => show())),
-    stop(): void {
-      cancelIdle();
-      for (const each of [...drawn, ...models]) each.stop();
-    },
+  return () => {
+    cancelIdle();
+    for (const each of [...drawn, ...models]) each.stop();
   };
 }

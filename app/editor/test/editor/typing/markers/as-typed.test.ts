@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { SearchQuery } from "@codemirror/search";
 
 import { replaceAllMatches } from "../../../../src/editor/find/commands.ts";
-import { isMarkdown } from "../../../../src/editor/clipboard/text/proof.ts";
+import { isMarkdown } from "../../../../src/editor/clipboard/paste-kind.ts";
+import { isDiff } from "../../../../src/editor/clipboard/paste-loss.ts";
 import { pasteText } from "../../../../src/editor/clipboard/paste-text.ts";
 import { continuesVerbatim } from "../../../../src/markdown/elements/verbatim.ts";
 import { lastConversion } from "../../../../src/editor/typing/markers/conversions/take-back.ts";
@@ -252,8 +253,8 @@ const ACTIONS: Readonly<Record<string, (session: Session) => void>> = {
     pasteText(lines.join("\n"))({
       state: before,
       dispatch: (tr) => {
-        // Text that is plainly Markdown is formatted, and this writer undoes that.
-        isFormatted = !tr.isUserEvent("input.paste.text") && isMarkdown(lines.join("\n"));
+        // Text that is plainly Markdown or a diff is formatted, and this writer undoes that.
+        isFormatted = !tr.isUserEvent("input.paste.text") && (isMarkdown(lines.join("\n"), true) || isDiff(lines.join("\n")));
         // So is `a | b` over several cells, which fills one cell with each part.
         isFormatted ||= tr.isUserEvent("input.paste.table") && range[0].block < range[1].block && lines[0]!.includes("|");
         if (!isFormatted) keyboard.dispatch(tr);

@@ -66,7 +66,7 @@ pub fn ActionItems() -> impl IntoView {
             <button type="button" on:click=move |_| dialogs.renaming.set(true)><Icon name="pencil"/>"Rename"</button>
         </Show>
         <button type="button" class="to-guide"><Icon name="list-checks"/>"Show the guide"</button>
-        <button type="button" class="to-print"><Icon name="file-text"/>"Print or save as PDF"</button>
+        <button type="button" on:click=move |_| drop(window().print())><Icon name="file-text"/>"Print or save as PDF"</button>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
         {ctx.page.with_untracked(|page| page.imported).then(|| view! {
             <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>

@@ -42,8 +42,7 @@ fn TimelineLinks(kind: TimelineKind, text: Option<ComparisonSide>, before: Optio
     let mut links = Vec::new();
     links.extend(text.map(|side| link("View", format!("at={side}"))));
     links.extend(text.zip(before).map(|(side, before)| link("Changes", format!("from={before}&to={side}"))));
-    let removes_text = matches!(kind, TimelineKind::PutBack | TimelineKind::Deleted);
-    links.extend(before.filter(|_| removes_text).map(|before| link("Text before", format!("at={before}"))));
+    links.extend(before.filter(|_| kind == TimelineKind::PutBack).map(|before| link("Text before", format!("at={before}"))));
     links.extend(text.filter(|_| kind != TimelineKind::Now).map(|side| link("Changes since", format!("from={side}&to=live"))));
     (!links.is_empty()).then(|| view! { <p class="timeline-links small">{links}</p> })
 }
@@ -77,7 +76,6 @@ fn icon(kind: TimelineKind) -> &'static str {
     match kind {
         TimelineKind::Now => "circle-dot",
         TimelineKind::Wrote => "pencil",
-        TimelineKind::Deleted => "trash-2",
         TimelineKind::Sent => "send",
         TimelineKind::PutBack => "undo-2",
         TimelineKind::Suggestion => "check",

@@ -1,59 +1,68 @@
 //! Restoring a past version, and undoing that.
 
+use api::timelines::RestoreText;
 use leptos::prelude::*;
 use model::proposal::ProposalPage;
 use model::revision::ComparisonSide;
 
-use crate::components::{CallError, use_hydrated};
+use crate::components::{Call, CallError, CallForm, SubmitButton};
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::restore_dialog::{Restore, RestoreDialog};
 
 /// The Restore button, for users who may write.
 #[component]
 pub(super) fn RestoreButton(side: ComparisonSide) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let restore = Restore::new(ctx.margin.proposal);
-    let hydrated = use_hydrated();
-    let writable = Memo::new(move |_| ctx.page.with(ProposalPage::can_write));
-    let start = move |event| {
-        if ctx.margin.user.agrees_to_write(&event) {
-            restore.start(side);
+    let restore = Call::<RestoreText>::new();
+    Effect::new(move |_| {
+        if matches!(restore.value().get(), Some(Ok(_))) {
+            ctx.refresh();
         }
-    };
+    });
+    let writable = Memo::new(move |_| ctx.page.with(ProposalPage::can_write));
+    let user = ctx.margin.user;
     view! {
         <Show when=move || writable.get()>
-            <button type="button" class="button primary" disabled=move || !hydrated.get() on:click=start>"Restore this text"</button>
+            <CallForm to=restore>
+                <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
+                <input type="hidden" name="text" value=side.to_string()/>
+                <button
+                    type=move || if user.must_choose.get() { "button" } else { "submit" }
+                    class="button primary"
+                    disabled=move || restore.pending().get()
+                    on:click=move |event| _ = user.agrees_to_write(&event)
+                >
+                    "Restore this text"
+                </button>
+            </CallForm>
         </Show>
         <RestoreStatus restore/>
-        <RestoreDialog restore/>
     }
     .into_any()
 }
 
 /// The result of a restore. The undo button stays after it is clicked, because it has the focus.
 #[component]
-fn RestoreStatus(restore: Restore) -> impl IntoView {
+fn RestoreStatus(restore: Call<RestoreText>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let result = move || restore.call.value().get()?.ok().filter(|result| result.editors_to_confirm.is_empty());
-    let before = Memo::new(move |last: Option<&Option<ComparisonSide>>| result().map_or(last.copied().flatten(), |result| result.before));
-    let changes = move || format!("{}?from={}&to=live", ctx.url("history"), before.get().map_or_default(|side| side.to_string()));
+    let before = Memo::new(move |_| restore.value().get()?.ok().map(|restored| restored.before));
+    let text_before = move || before.get().flatten().map_or_default(|side| side.to_string());
+    let changes = move || format!("{}?from={}&to=live", ctx.url("history"), text_before());
     // Cleared while pending, so that screen readers announce the same message again.
-    let text = move || match result().filter(|_| !restore.call.pending().get()).map(|result| result.before) {
+    let text = move || match before.get().filter(|_| !restore.pending().get()) {
         None => "",
         Some(None) => "The text already matches. Nothing changed.",
         Some(Some(_)) => "Restored. The previous text is in the history.",
     };
-    let undo = move |_| {
-        if let Some(before) = before.get_untracked() {
-            restore.start(before);
-        }
-    };
     view! {
-        <CallError of=restore.call.value()/>
+        <CallError of=restore.value()/>
         <div class="restored">
             <p role="status">{text}</p>
-            <Show when=move || before.get().is_some()>
-                <button type="button" class="button" on:click=undo>"Undo restore"</button>
+            <Show when=move || before.get().flatten().is_some()>
+                <CallForm to=restore>
+                    <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
+                    <input type="hidden" name="text" value=text_before/>
+                    <SubmitButton pending=restore.pending() class="">"Undo restore"</SubmitButton>
+                </CallForm>
                 <a class="button quiet" href=changes>"See what changed"</a>
             </Show>
         </div>

@@ -1,15 +1,14 @@
 //! The options when the text was edited after the revision: send it, revert it, or merge without the edits.
 
+use api::proposals::RestoreRevision;
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::proposal::ProposalPage;
-use model::revision::ComparisonSide;
 use model::thread::Thread;
 
-use crate::components::{CallError, first_words};
+use crate::components::{Call, CallError, first_words};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::restore_dialog::{Restore, RestoreDialog};
 
 /// The name of the button that submits the merge form without the later edits.
 pub(super) const WITHOUT_LATER_CHANGES: &str = "apart";
@@ -25,7 +24,12 @@ pub(super) fn TextChangedOptions(
 ) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let dialogs = expect_context::<Dialogs>();
-    let revert = Restore::new(ctx.margin.proposal);
+    let revert = Call::<RestoreRevision>::new();
+    Effect::new(move |_| {
+        if matches!(revert.value().get(), Some(Ok(()))) {
+            ctx.refresh();
+        }
+    });
     let newest = move || ctx.newest_revision();
     let changes = move || ctx.url(&format!("review?from={}&to=live", newest()));
     let send = move |_| {
@@ -37,7 +41,7 @@ pub(super) fn TextChangedOptions(
     let can_leave_out = move || can_go_back() && obstacle.read().is_none();
     let restore = move |event| {
         if ctx.margin.user.agrees_to_write(&event) {
-            revert.start(ComparisonSide::Revision(newest()));
+            revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
         }
     };
     view! {
@@ -47,7 +51,7 @@ pub(super) fn TextChangedOptions(
             </p>
             <div class="line">
                 <button type="button" class="button" on:click=send>"Send it as revision " {move || ctx.page.with(model::proposal::ProposalPage::next_revision)}</button>
-                <button type="button" class="button" disabled=move || !can_go_back() on:click=restore>
+                <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
                     "Restore revision " {newest}
                 </button>
                 <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_leave_out()>
@@ -56,8 +60,7 @@ pub(super) fn TextChangedOptions(
             </div>
             <Show when=can_leave_out><MovingComments moving/></Show>
             {move || obstacle.get().map(|obstacle| view! { <p class="small">{obstacle}</p> })}
-            <CallError of=revert.call.value()/>
-            <RestoreDialog restore=revert/>
+            <CallError of=revert.value()/>
         </section>
     }
     .into_any()

@@ -106,7 +106,5 @@ fn ranges(part: IndexPart, word: &str) -> Vec<StemRange> {
     let normal = tokens::normalise(word);
     let starts: BTreeSet<&str> = [word, &normal].into_iter().chain(word.strip_prefix('v').filter(|rest| is_number(rest))).collect();
     let longer = starts.into_iter().map(|start| range(start, format!("{start}{}", char::MAX)));
-    let mut stems = english::stems_of_all_completions(&normal);
-    stems.extend(Some(tokens::stem(&normal)).filter(|stem| !stem.starts_with(&normal)));
-    longer.chain(stems.iter().map(|stem| StemRange::only(part, stem, i32::MAX))).collect()
+    longer.chain(english::stems_of_all_completions(&normal).iter().map(|stem| StemRange::only(part, stem, i32::MAX))).collect()
 }

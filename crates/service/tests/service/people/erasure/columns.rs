@@ -86,7 +86,6 @@ const COPIES: &str = "
     arrivals: state
     attachments: address bytes kept_file
     carried_names: key
-    checkpoints: deleted
     conflicts: passage spot theirs
     corrected_decisions: text
     comments: changes
@@ -143,7 +142,6 @@ const IMPERSONAL: &str = "
     landed: cause
     members: role
     merge_groups: head posted
-    move_reports: origins report
     outgoing_mail: label state topic
     overrides: requirement
     owners: label

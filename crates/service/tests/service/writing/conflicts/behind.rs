@@ -44,7 +44,7 @@ async fn going_back_to_the_revision_does_not_undo_a_version_even_with_an_overrid
     merge_text(&world, &TEXT.replace("One table", "A journal")).await;
     assert_eq!(world.unmet_requirements(proposal).await, [TextAsRevised]);
     assert_eq!(conflict_code(world.service.call(&world.di, MergeRevisionOnly::new(proposal, revision)).await), "gate-not-met");
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Revision(revision))).await.unwrap();
+    world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::Revision(revision) }).await.unwrap();
     for cover in [ApprovalScope::BySection, ApprovalScope::Whole] {
         set_cover(&world, cover).await;
         assert_eq!(world.unmet_requirements(proposal).await, [BaseCurrent], "{cover:?}");

@@ -108,7 +108,7 @@ impl<'a> Play<'a> {
             }
             (11, Some(newest)) => {
                 let text = ComparisonSide::Revision(self.rng.random_range(1..=newest));
-                service.call(ada, RestoreText::new(proposal, text)).await.unwrap();
+                service.call(ada, RestoreText { proposal, text }).await.unwrap();
             }
             (12..=13, _) => self.resolve(proposal).await,
             (_, Some(revision)) => {

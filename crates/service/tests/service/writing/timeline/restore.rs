@@ -30,7 +30,7 @@ async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
     // No session has ended, so only the restore itself stores this text.
     world.write(&world.di, proposal, "The new text.").await;
     timed.advance();
-    let restored = world.service.call(&world.cy, RestoreText::new(proposal, old)).await.unwrap();
+    let restored = world.service.call(&world.cy, RestoreText { proposal, text: old }).await.unwrap();
     assert_eq!(world.text(proposal).await, "The old text.");
     assert!(world.service.call(&world.cy, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().wrote, "Cy is an author");
     let before = restored.before.expect("a way back");
@@ -57,10 +57,10 @@ async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
     assert_eq!(entry.timeline.as_deref(), Some("/teams/payments/designs/1/proposals/1/history"));
 
     timed.advance();
-    let again = world.service.call(&world.ada, RestoreText::new(proposal, before)).await.unwrap();
+    let again = world.service.call(&world.ada, RestoreText { proposal, text: before }).await.unwrap();
     assert_eq!(world.text(proposal).await, "The new text.");
     assert_eq!(text(world, proposal, again.before.unwrap()).await, "The old text.");
-    let same = world.service.call(&world.ada, RestoreText::new(proposal, before)).await.unwrap();
+    let same = world.service.call(&world.ada, RestoreText { proposal, text: before }).await.unwrap();
     assert_eq!(same.before, None, "it reads so already");
 }
 
@@ -68,12 +68,12 @@ async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
 async fn the_initial_text_can_be_replaced_immediately_and_restored(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    let before = world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::Version(0))).await.unwrap().before;
+    let before = world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::Version(0) }).await.unwrap().before;
     assert_eq!((world.text(proposal).await.as_str(), before), ("", Some(ComparisonSide::At(1))));
     let told = sentences(&entries(&world, proposal).await);
     assert_eq!(told.len(), 3, "{told:?}");
     assert!(told[1].starts_with("Ada restored the text to"), "{told:?}");
-    world.service.call(&world.ada, RestoreText::new(proposal, ComparisonSide::At(1))).await.unwrap();
+    world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::At(1) }).await.unwrap();
     assert_eq!(world.text(proposal).await, TEXT);
 }
 
@@ -83,7 +83,7 @@ async fn a_replaced_text_is_kept_when_later_sessions_are_combined(db: PgPool) {
     let world = &timed.world;
     let proposal = world.draft_proposal().await;
     world.write(&world.ada, proposal, "To be replaced.").await;
-    let before = world.service.call(&world.cy, RestoreText::new(proposal, ComparisonSide::Version(0))).await.unwrap().before.unwrap();
+    let before = world.service.call(&world.cy, RestoreText { proposal, text: ComparisonSide::Version(0) }).await.unwrap().before.unwrap();
     let now = timed.clock.now();
     // Sessions a few minutes apart are combined, but never with a replaced text.
     for (minute, written) in [(1, "a"), (2, "ab"), (3, "abc")] {
@@ -109,16 +109,16 @@ async fn restoring_requires_write_access_and_a_writable_proposal(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     world.write(&world.ada, proposal, "Later.").await;
-    let restore = async |who: &Caller| world.service.call(who, RestoreText::new(proposal, ComparisonSide::Revision(1))).await;
+    let restore = async |who: &Caller| world.service.call(who, RestoreText { proposal, text: ComparisonSide::Revision(1) }).await;
     for who in [&world.bo, &world.vi] {
         assert!(matches!(restore(who).await, Err(AppError::Forbidden(_))), "{}", who.name);
     }
     assert!(matches!(restore(&world.eve).await, Err(AppError::NotFound(_))));
     for side in [ComparisonSide::Live, ComparisonSide::Suggested] {
-        assert_eq!(invalid_field(world.service.call(&world.ada, RestoreText::new(proposal, side)).await), "text");
+        assert_eq!(invalid_field(world.service.call(&world.ada, RestoreText { proposal, text: side }).await), "text");
     }
     for side in [ComparisonSide::Revision(7), ComparisonSide::Version(7), ComparisonSide::At(700)] {
-        let gone = world.service.call(&world.ada, RestoreText::new(proposal, side)).await;
+        let gone = world.service.call(&world.ada, RestoreText { proposal, text: side }).await;
         assert!(matches!(gone, Err(AppError::NotFound(_))), "{side}: {gone:?}");
     }
     world.service.call(&world.ada, HoldProposal { proposal, held: true }).await.unwrap();
@@ -154,7 +154,7 @@ async fn edits_made_during_a_restore_are_not_lost(db: PgPool) {
     };
     let restoring = async {
         for _ in 0..8 {
-            world.service.call(&world.cy, RestoreText::new(proposal, ComparisonSide::Revision(1))).await.unwrap();
+            world.service.call(&world.cy, RestoreText { proposal, text: ComparisonSide::Revision(1) }).await.unwrap();
         }
     };
     tokio::join!(writing, restoring);

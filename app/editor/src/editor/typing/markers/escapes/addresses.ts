@@ -2,16 +2,15 @@
 import type { ChangeSet, ChangeSpec, EditorState, Transaction, TransactionSpec } from "@codemirror/state";
 
 import { writeAddress } from "../../../../markdown/formatting/link.ts";
-import { URL_END } from "../../../../markdown/syntax/bare-url.ts";
 import { escapesFor, treeUpTo } from "./escapes.ts";
 import { hiddenSpans, unescaped } from "../../../preview/visible/spans.ts";
 
-const ADDRESS = new RegExp(String.raw`https?://(?:(?!${URL_END})[^\s<>"\x60[\]|])+`, "gu");
+const ADDRESS = /https?:\/\/[^\s<>"`[\]|]+/g;
 /** The punctuation of the sentence, which the server leaves out of an address too. */
 const TRAILING = /(\\?[?!.,:;*_~'])*$/;
 
 /** Returns the edit, after a transaction and its `escapes`, that links the addresses which it wrote or ended. */
-export function linkAddresses(tr: Transaction, escapes: ChangeSet): (TransactionSpec & { changes: ChangeSet }) | null {
+export function linkAddresses(tr: Transaction, escapes: ChangeSet): TransactionSpec | null {
   const links: ChangeSpec[] = [];
   const caret = tr.isUserEvent("input.type") ? escapes.mapPos(tr.newSelection.main.head) : -1;
   const done = new Set<number>();

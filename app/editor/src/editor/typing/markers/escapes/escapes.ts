@@ -23,8 +23,6 @@ export interface Written {
 
 /** A round escapes one sign of each pair, and the signs that are left can pair up again. */
 const MAX_ROUNDS = 200;
-/** Pasted text can have stray code on each of its lines. After this many rounds, no sign waits for an earlier one. */
-const PATIENT_ROUNDS = 8;
 /** Longer than other waits for the parser, because a sign that is missed changes what people read. */
 const PARSE_TIMEOUT_MS = 2_000;
 
@@ -50,7 +48,7 @@ export function escapesFor(edit: Written): ChangeSet {
     };
     const ranges = places.map(({ from, to }) => ({ from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) }));
     const tree = treeUpTo(state, ranges.at(-1)?.to ?? 0);
-    const strays = ranges.flatMap((range) => straysIn(state, tree, range, isStray, round < PATIENT_ROUNDS));
+    const strays = ranges.flatMap((range) => straysIn(state, tree, range, isStray));
     if (strays.length === 0) return changes;
     // A stray definition makes links of other brackets, which need no backslash once the definition is gone.
     const definitions = strays.filter((at) => beginsDefinition(state.doc.lineAt(at), at));
@@ -78,7 +76,7 @@ function placesOf({ after, changes, literal }: Written): TextRange[] {
   return places;
 }
 
-function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at: number) => boolean, isPatient: boolean): number[] {
+function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at: number) => boolean): number[] {
   const all = syntaxIn(state, tree, range);
   const grown = lengtheningSigns(state, tree, range, all, isStray);
   // Broken code is mended first, because a backslash among its words would show.
@@ -96,7 +94,7 @@ function straysIn(state: EditorState, tree: Tree, range: TextRange, isStray: (at
       ({ 1: bracket, index }) => bracket || !isStray(from + index),
     );
   const firsts = new Map<number | undefined, Syntax>();
-  for (const syntax of isPatient ? found.filter(swallows).reverse() : []) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
+  for (const syntax of found.filter(swallows).reverse()) firsts.set(textBlockAt(tree, syntax.from)?.from, syntax);
   const sure =
     firsts.size === 0 ? found : found.filter((syntax) => (firsts.get(textBlockAt(tree, syntax.from)?.from) ?? syntax) === syntax);
   const strays = sure.flatMap((syntax) => strayRun(syntax, isStray));
@@ -115,10 +113,10 @@ function lengtheningSigns(
   return Array.from(state.sliceDoc(range.from, range.to).matchAll(/\\.|([*_~`$])\1+/g)).flatMap(({ 0: signs, 1: sign, index }) => {
     const from = range.from + index;
     if (!sign || !textBlockAt(tree, from)) return [];
-    const plain = Array.from(signs, (_, at) => from + at).filter(isStray);
-    if (plain.length === 0 || plain.length === signs.length) return [];
     // Code whose closing marker has grown reaches on to the next code's marker.
-    return sign !== "`" && all.some((syntax) => isInVerbatim(from, syntax) && syntax.from < from) ? [] : plain;
+    if (sign !== "`" && all.some((syntax) => isInVerbatim(from, syntax) && syntax.from < from)) return [];
+    const plain = Array.from(signs, (_, at) => from + at).filter(isStray);
+    return plain.length < signs.length ? plain : [];
   });
 }
 
