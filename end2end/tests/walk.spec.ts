@@ -7,15 +7,19 @@ import { picker } from '../fixtures/random.ts'
 import { open } from '../fixtures/setups/review.ts'
 import { Walker } from '../fixtures/stories/walk.ts'
 
+/** With this seed, a comment reaches the author just when the cards are the first to ask for the list of threads. */
 const SEED = Number(process.env.QUORUM_SEED ?? 501776387)
 /** Each person's number of walks. A walk starts anew, because the rail would fill up. */
 const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
 /** With the gestures that each consists of, some hundred in a walk. */
 const STEPS = 45
+const IS_SHORT = !process.env.QUORUM_WALKS && !process.env.QUORUM_SEED
+/** A short walk ends here, or as soon after as it has left a comment. It has each interruption once, at its end. */
+const LEAST_STEPS = IS_SHORT ? 20 : STEPS
 
 for (let seed = SEED; seed < SEED + WALKS; seed++) {
-  for (const role of ['reviewer', 'author']) {
-    const again = `QUORUM_SEED=${seed} QUORUM_PAGES=all make browser ONLY=walk`
+  for (const role of IS_SHORT ? ['author'] : ['reviewer', 'author']) {
+    const again = `${IS_SHORT ? '' : `QUORUM_SEED=${seed} `}QUORUM_PAGES=all make browser ONLY=walk`
     test(`the ${role} walks at random (to play it again: ${again})`, { tag: '@prove' }, async ({ team }) => {
       test.slow()
       const [ann, rita, isAuthor] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter'), role === 'author']
@@ -33,8 +37,9 @@ for (let seed = SEED; seed < SEED + WALKS; seed++) {
       const walker = new Walker(page, isAuthor, colleague, pick)
       await walker.arrive()
       for (let step = 1; step <= STEPS; step++) {
-        const [name, make] = pick([...walker.gestures, ...walker.interruptions])
+        const [name, make] = pick([...walker.gestures, ...(IS_SHORT ? [] : walker.interruptions)])
         await test.step(`${step}: ${name}`, make)
+        if (step >= LEAST_STEPS && walker.commented.length > 0) break
       }
       for (const [name, make] of walker.interruptions) await test.step(name, make)
 
