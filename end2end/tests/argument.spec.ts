@@ -90,7 +90,7 @@ test('two reviewers disagree, one gives way, and a newcomer finds the argument',
     await jonas.type(DISAGREEMENT.slice(0, 20))
     await audit(jonas.page)
 
-    // The review's form has the same words, and only the keys from inside them send them.
+    // The review's form shows the same draft. Ctrl Enter sends it only from its own field, and does not approve meanwhile.
     const form = jonas.page.getByRole('region', { name: 'Your review', exact: true })
     await jonas.click(bar(jonas.page).getByRole('button', { name: 'Finish review' }), { moves: true })
     await jonas.click(form.getByRole('radio', { name: 'Approve' }))

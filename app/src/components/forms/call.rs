@@ -135,7 +135,7 @@ fn render_form(
     let on_submit = move |event: SubmitEvent| {
         if !event.default_prevented() {
             event.prevent_default();
-            // Ctrl Enter submits a form even while its button is disabled.
+            // Without this check, Ctrl Enter would submit the form while its button is disabled.
             let is_blocked = has_shortcut && event_target::<HtmlFormElement>(&event).matches(":has([type=submit]:disabled)") == Ok(true);
             if !is_blocked && let Some(fields) = encode_fields(&event) {
                 submit.run(fields);

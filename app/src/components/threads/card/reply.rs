@@ -54,6 +54,7 @@ pub(super) fn ReplyBox(
     let wanted = Memo::new(move |before| before == Some(&true) || fold.open.get());
     let toggled = move |_| {
         let is_open = fold.element.get_untracked().is_some_and(|fold| fold.open());
+        // Setting the same value would move the focus into the field a second time.
         if is_open != fold.open.get_untracked() {
             fold.open.set(is_open);
         }

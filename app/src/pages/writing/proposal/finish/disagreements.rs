@@ -29,7 +29,7 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
     });
     let has_declined = Memo::new(move |_| !declined.with(Vec::is_empty));
     let has_stated = move || threads.with(|all| all.iter().filter_map(Thread::disagreement).any(|one| one.mine));
-    let has_other_place = Memo::new(move |_| has_declined.get() || has_stated());
+    let hides_button = Memo::new(move |_| has_declined.get() || has_stated());
     let stated = move || {
         let own: Vec<String> =
             threads.with(|all| all.iter().filter_map(Thread::disagreement).filter(|one| one.mine).map(plain_words).collect());
@@ -45,7 +45,7 @@ pub(super) fn Disagreements(writing: RwSignal<Vec<ThreadId>>) -> impl IntoView {
             </div>
         </Show>
         {stated}
-        <AddedDisagreement has_other_place/>
+        <AddedDisagreement hides_button/>
     }
     .into_any()
 }
@@ -92,7 +92,7 @@ fn DeclinedRow(declined: Declined, writing: RwSignal<Vec<ThreadId>>) -> impl Int
 
 /// For a reviewer who has no declined comment to disagree in, and has not disagreed yet.
 #[component]
-fn AddedDisagreement(has_other_place: Memo<bool>) -> impl IntoView {
+fn AddedDisagreement(hides_button: Memo<bool>) -> impl IntoView {
     let (words, asked) = (expect_context::<ProposalPageContext>().own_disagreement, RwSignal::new(false));
     let ask = move |_| {
         asked.set(true);
@@ -100,7 +100,7 @@ fn AddedDisagreement(has_other_place: Memo<bool>) -> impl IntoView {
     };
     let button = move || {
         view! {
-            <Show when=move || !has_other_place.get()>
+            <Show when=move || !hides_button.get()>
                 <div class="line"><button type="button" class="button quiet compact" on:click=ask>"Add a disagreement…"</button></div>
             </Show>
         }
